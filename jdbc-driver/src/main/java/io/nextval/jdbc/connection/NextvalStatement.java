@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Runs SQL texts; what they mean is remembered by text, so repeating one costs no parsing. */
-public final class NextvalStatement extends BatchingStatement {
+public final class NextvalStatement extends StatementBase {
     public NextvalStatement(NextvalConnection connection) {
         super(connection);
     }

@@ -30,7 +30,7 @@ import java.util.Calendar;
  * The setters of a prepared statement. Those that are served lead to {@link #set}; those for types
  * that no statement of the dialect takes come last, and refuse with 0AX00.
  */
-abstract class ParameterSetters extends BatchingStatement implements PreparedStatement {
+abstract class ParameterSetters extends StatementBase implements PreparedStatement {
     ParameterSetters(NextvalConnection connection) {
         super(connection);
     }

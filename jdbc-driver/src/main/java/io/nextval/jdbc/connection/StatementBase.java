@@ -1,8 +1,10 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.Rows;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.rows.SteppedRows;
@@ -25,9 +27,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What statements and prepared statements share: running a program. */
+/** What statements and prepared statements share: running programs, and what these give. */
 abstract class StatementBase extends StatementSettings {
     static final @Nullable Object[] NO_PARAMETERS = {};
+    private static final KeyRows NO_KEYS = new KeyRows();
 
     private final NextvalConnection connection;
     private final ProgramRunner programs;
@@ -40,6 +43,10 @@ abstract class StatementBase extends StatementSettings {
     private @Nullable OtherResults others;
 
     private @Nullable TextRun text;
+    private final StatementBatch batch = new StatementBatch();
+    private volatile @Nullable BatchRun batchRun;
+    private KeyRows keyRows = NO_KEYS;
+    private @Nullable NextvalResultSet keys;
 
     StatementBase(NextvalConnection connection) {
         this.connection = connection;
@@ -265,10 +272,15 @@ abstract class StatementBase extends StatementSettings {
         return result != null;
     }
 
-    /** Makes the next rows of a result of this statement. */
-    void load(SteppedRows rows, int fetchSize) throws SQLException {
+    /** Makes the next rows of a result of this statement; within a batch that is a step. */
+    final void load(SteppedRows rows, int fetchSize) throws SQLException {
         connection.client();
-        deadline.start(timeoutNanos());
+        BatchRun running = batchRun;
+        if (running == null) {
+            begin();
+        } else {
+            running.beginStep();
+        }
         try {
             rows.load(fetchSize, deadline);
             warn(rows.takeNotices());
@@ -277,6 +289,60 @@ abstract class StatementBase extends StatementSettings {
         } finally {
             deadline.end();
         }
+    }
+
+    /** The batch to come. */
+    final StatementBatch batch() {
+        return batch;
+    }
+
+    @Override
+    public void clearBatch() throws SQLException {
+        checkOpen();
+        batch.clear();
+    }
+
+    @Override
+    public int[] executeBatch() throws SQLException {
+        long[] counts = executeLargeBatch();
+        int[] ints = new int[counts.length];
+        for (int i = 0; i < ints.length; i++) {
+            ints[i] = (int) Math.min(counts[i], Integer.MAX_VALUE);
+        }
+        return ints;
+    }
+
+    /**
+     * Executes the batch and empties it. Stops at the first statement that fails, or that would
+     * only return rows. The query timeout holds for each request.
+     */
+    @Override
+    public long[] executeLargeBatch() throws SQLException {
+        checkOpen();
+        Client unused = connection.client();
+        startOver();
+        keyRows = new KeyRows();
+        BatchRun run = new BatchRun(this, batch.take(), keyRows);
+        batchRun = run;
+        try {
+            return run.run();
+        } finally {
+            batchRun = null;
+            updateCount = -1;
+            result = null;
+        }
+    }
+
+    /** The numbers that the last batch drew, in order; none after anything else. */
+    @Override
+    public ResultSet getGeneratedKeys() throws SQLException {
+        checkOpen();
+        NextvalResultSet open = keys;
+        if (open == null || open.isClosed()) {
+            open = new NextvalResultSet(this, keyRows.columns(), keyRows);
+            keys = open;
+        }
+        return open;
     }
 
     final void warn(List<Notice> notices) {
@@ -347,7 +413,11 @@ abstract class StatementBase extends StatementSettings {
         stop();
     }
 
-    void stop() {
+    private void stop() {
+        BatchRun running = batchRun;
+        if (running != null) {
+            running.cancel();
+        }
         deadline.cancel();
     }
 
@@ -356,10 +426,8 @@ abstract class StatementBase extends StatementSettings {
         if (aborted) {
             stop();
         }
-        NextvalResultSet open = result;
-        if (open != null) {
-            open.markClosed();
-        }
+        closeRows(result);
+        closeRows(keys);
         OtherResults more = others;
         if (more != null) {
             more.closeAll();
@@ -368,16 +436,24 @@ abstract class StatementBase extends StatementSettings {
 
     /** Before the next execution. */
     void dropResult() {
-        NextvalResultSet old = result;
+        closeRows(result);
         result = null;
         updateCount = -1;
-        if (old != null) {
-            old.markClosed();
+        if (batchRun == null) {
+            closeRows(keys);
+            keys = null;
+            keyRows = NO_KEYS;
         }
         OtherResults more = others;
         if (more != null) {
             others = null;
             more.closeAll();
+        }
+    }
+
+    private static void closeRows(@Nullable NextvalResultSet rows) {
+        if (rows != null) {
+            rows.markClosed();
         }
     }
 
@@ -387,9 +463,9 @@ abstract class StatementBase extends StatementSettings {
         }
     }
 
-    boolean hasOpenResult() {
+    private boolean hasOpenResult() {
         OtherResults more = others;
-        return isOpen(result) || (more != null && more.hasOpen());
+        return isOpen(result) || isOpen(keys) || (more != null && more.hasOpen());
     }
 
     static boolean isOpen(@Nullable NextvalResultSet rows) {
@@ -401,6 +477,7 @@ abstract class StatementBase extends StatementSettings {
         if (!isMarkedClosed()) {
             markClosed();
             dropResult();
+            batch.clear();
             connection.closed(this);
         }
     }

@@ -5,8 +5,9 @@
  * program. The way of an execution: {@code NextvalStatement} or {@code NextvalPreparedStatement →
  * ProgramRunner}, which makes a {@code NextvalResultSet} of {@link io.nextval.jdbc.rows.Rows}. What
  * both statements share is in {@code StatementBase}. {@code TextRun} executes texts of several
- * statements, {@code StatementBatch} batches. The classes whose names begin with Unsupported refuse
- * what is not served.
+ * statements, {@code BatchRun} batches. {@code StatementSettings} and {@code ParameterSetters} only
+ * keep the many small methods of JDBC out of their way. The classes whose names begin with
+ * Unsupported refuse what is not served.
  *
  * <p>Each object is for one thread at a time, as in JDBC; only close, abort and cancel may come
  * from others.

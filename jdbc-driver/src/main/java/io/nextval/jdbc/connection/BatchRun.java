@@ -1,0 +1,247 @@
+package io.nextval.jdbc.connection;
+
+import static java.sql.Statement.SUCCESS_NO_INFO;
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.client.ClientException;
+import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.rows.KeyRows;
+import io.nextval.jdbc.rows.ListedRows;
+import io.nextval.jdbc.values.Errors;
+import io.nextval.jdbc.values.Warnings;
+import io.nextval.wire.Result;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.invoke.VarHandle;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * One execution of a statement's batch, step by step. For the statement's thread; only {@link
+ * #cancel} may come from another.
+ */
+final class BatchRun {
+    /** Keys whose numbers are asked for before the first answer is there. */
+    private static final int KEYS_AT_ONCE = 256;
+
+    private final StatementBase statement;
+    private final NextvalConnection connection;
+    private final List<StatementBatch.Entry> entries;
+    private final long[] counts;
+    private final KeyRows keyRows;
+    private final CreationRows creations = new CreationRows();
+    private volatile boolean cancelled;
+
+    /**
+     * @param keyRows gets the numbers that are drawn
+     */
+    BatchRun(StatementBase statement, List<StatementBatch.Entry> entries, KeyRows keyRows) {
+        this.statement = statement;
+        this.connection = statement.connection();
+        this.entries = entries;
+        this.counts = new long[entries.size()];
+        this.keyRows = keyRows;
+    }
+
+    /** Returns the update counts. */
+    long[] run() throws SQLException {
+        int done = 0;
+        try {
+            while (done < counts.length) {
+                done = step(done);
+            }
+        } catch (SQLException e) {
+            boolean begun = done > 0 && entries.get(done - 1).isFollowed();
+            throw Errors.batch(
+                    e, StatementBatch.counts(entries, Arrays.copyOf(counts, done)), begun);
+        }
+        return StatementBatch.counts(entries, counts);
+    }
+
+    /** No further step begins; the caller stops the one that runs. */
+    void cancel() {
+        cancelled = true;
+        VarHandle.fullFence();
+    }
+
+    /**
+     * Executes the next statement, or the next ones as far as they only draw or create sequences;
+     * how many are done.
+     */
+    private int step(int from) throws SQLException {
+        statement.checkOpen();
+        if (entries.get(from).isEmpty()) {
+            return from + 1;
+        }
+        int created = createEach(creations.next(entries, from));
+        if (created > 0) {
+            return from + created; // their update counts are 0
+        }
+        StatementBatch.Entry entry = compiled(entries.get(from));
+        PreparedProgram program = requireNonNull(entry.program());
+        if (program.isNumberOfKey()) {
+            return numbersOfKeys(from, entry);
+        }
+        if (!StatementBatch.onlyDraws(program)) {
+            counts[from] = single(program, entry.parameters());
+            return from + 1;
+        }
+        List<StatementBatch.Entry> draws = new ArrayList<>(List.of(entry));
+        int next = from + 1;
+        while (next < counts.length && addDraw(draws, entries.get(next))) {
+            next++;
+        }
+        ProgramRunner.checkMayWrite(connection.session(), program);
+        beginStep();
+        try {
+            for (StatementBatch.Entry draw : draws) {
+                statement.programs().announce(connection.session(), requireNonNull(draw.program()));
+            }
+            StatementBatch.draw(
+                    connection.client(), connection.session(), draws, keyRows, statement.deadline);
+        } catch (ClientException e) {
+            throw statement.translated(NamePositions.placed(e, program));
+        } finally {
+            statement.end();
+        }
+        Arrays.fill(counts, from, next, SUCCESS_NO_INFO);
+        return next;
+    }
+
+    /** Executes as many of these as can be without more to tell; how many. */
+    private int createEach(List<@Nullable Object> statements) throws SQLException {
+        if (statements.isEmpty() || !statement.programs().mayCreateEach()) {
+            return 0;
+        }
+        beginStep();
+        try {
+            int count = statement.programs().createEach(statements);
+            creations.executed(statements.size(), count);
+            return count;
+        } catch (ClientException e) {
+            throw statement.translated(e);
+        } finally {
+            statement.end();
+        }
+    }
+
+    /**
+     * Asks for the numbers of this key and of the next ones together; how many statements are done.
+     * The first key goes alone, since a server may have to read the text; what follows is then
+     * served in its order.
+     */
+    private int numbersOfKeys(int from, StatementBatch.Entry first) throws SQLException {
+        List<PreparedProgram> programs = new ArrayList<>();
+        List<List<@Nullable Object>> parameters = new ArrayList<>();
+        StatementBatch.Entry next = first;
+        while (next != null) {
+            programs.add(requireNonNull(next.program()));
+            parameters.add(Arrays.asList(next.parameters()));
+            int at = from + programs.size();
+            boolean more = from > 0 && at < counts.length && programs.size() < KEYS_AT_ONCE;
+            next = more ? ofKey(entries.get(at)) : null;
+        }
+        ProgramRunner.checkMayWrite(connection.session(), programs.get(0));
+        beginStep();
+        try {
+            statement.programs().announce(connection.session(), programs.get(0));
+            List<Result> results =
+                    connection.client().numbersOfKeys(programs, parameters, statement.deadline);
+            for (int i = 0; i < results.size(); i++) {
+                keyRows.add(programs.get(i), new ListedRows(results.get(i).rows()));
+                counts[from + i] = SUCCESS_NO_INFO;
+            }
+            return from + results.size();
+        } catch (ClientException e) {
+            throw statement.translated(NamePositions.placed(e, programs.get(0)));
+        } finally {
+            statement.end();
+        }
+    }
+
+    private StatementBatch.@Nullable Entry ofKey(StatementBatch.Entry following) {
+        if (following.isEmpty()) {
+            return null;
+        }
+        try {
+            StatementBatch.Entry entry = compiled(following);
+            return requireNonNull(entry.program()).isNumberOfKey() ? entry : null;
+        } catch (SQLException e) {
+            return null;
+        }
+    }
+
+    /** A statement that can not be compiled fails when it is its turn. */
+    private boolean addDraw(List<StatementBatch.Entry> draws, StatementBatch.Entry following) {
+        if (following.isEmpty()) {
+            return false;
+        }
+        try {
+            StatementBatch.Entry entry = compiled(following);
+            return StatementBatch.onlyDraws(requireNonNull(entry.program())) && draws.add(entry);
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    private StatementBatch.Entry compiled(StatementBatch.Entry entry) throws SQLException {
+        String sql = entry.sql();
+        if (sql == null) {
+            return entry;
+        }
+        beginStep();
+        try {
+            PreparedProgram program = statement.compile(sql, List.of());
+            StatementBase.checkGiven(program, entry.parameters());
+            return entry.compiled(statement.named(program, entry.parameters()));
+        } finally {
+            statement.end();
+        }
+    }
+
+    /**
+     * From here to {@link StatementBase#end} a step of the batch has its own timeout. Whoever
+     * cancels sets the flag first and then looks for a running step, and this is the other way
+     * round, so that one of the two sees the other: no cancellation is lost between two steps.
+     */
+    void beginStep() throws SQLException {
+        statement.begin();
+        VarHandle.fullFence();
+        if (cancelled) {
+            statement.end();
+            throw connection.isClosed() ? Errors.connectionClosed() : Errors.cancelled();
+        }
+    }
+
+    private long single(PreparedProgram program, @Nullable Object[] parameters)
+            throws SQLException {
+        if (StatementBatch.onlyReturnsRows(program)) {
+            throw Errors.rowsInBatch(program.program().tag());
+        }
+        Warnings earlier = statement.warnings;
+        statement.warnings = null;
+        boolean rows;
+        beginStep();
+        try {
+            rows = statement.run(program, parameters);
+        } finally {
+            statement.end();
+        }
+        statement.warnings = Warnings.joined(earlier, statement.warnings);
+        if (!rows) {
+            return Math.max(statement.updateCount, 0);
+        }
+        NextvalResultSet drawn = statement.result;
+        if (drawn == null) {
+            throw Errors.closed("statement");
+        }
+        List<List<@Nullable Object>> all = drawn.readAll();
+        if (StatementBatch.draws(program)) {
+            keyRows.add(program, new ListedRows(all));
+        }
+        return SUCCESS_NO_INFO;
+    }
+}
