@@ -271,6 +271,9 @@ final class Cluster {
             group.notLedBy(from);
         } else {
             group.leader(hinted);
+            if (hinted.isOutOfReach()) {
+                discovery.tryBalancers();
+            }
         }
     }
 

@@ -41,8 +41,10 @@ final class Discovery {
     private volatile long pollNanos = System.nanoTime() + POLL_NANOS;
     private final Set<Race> races = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Race searching;
+    private @Nullable Race balancing;
     private volatile boolean closed;
     private long refreshedNanos = System.nanoTime() - REFRESH_NANOS_MIN;
+    private long balancedNanos = refreshedNanos;
     private @Nullable Exchange polled;
 
     Discovery(Cluster cluster, ClientSettings settings) {
@@ -87,6 +89,30 @@ final class Discovery {
                     search(deadline);
                 }
                 refreshedNanos = System.nanoTime();
+            }
+        } finally {
+            refreshing.unlock();
+        }
+    }
+
+    /**
+     * A leader is not where the cluster says, as when the JVM still has its name's old address. A
+     * host of the URL that is no node's own may be a load balancer, which leads to another node
+     * each time: connects there once more, in the background. A URL with a host for each node has
+     * none.
+     */
+    void tryBalancers() {
+        if (settings.endpoints().size() >= cluster.order().size() || !refreshing.tryLock()) {
+            return;
+        }
+        try {
+            List<Endpoint> places = new ArrayList<>(settings.endpoints());
+            cluster.order().forEach(node -> places.remove(node.advertised()));
+            if (!places.isEmpty()
+                    && (balancing == null || balancing.isOver())
+                    && System.nanoTime() - balancedNanos >= REFRESH_NANOS_MIN) {
+                balancedNanos = System.nanoTime();
+                balancing = search(places, cluster.raceLimitNanos(places.size()));
             }
         } finally {
             refreshing.unlock();

@@ -80,7 +80,16 @@ final class Node {
         long now = System.nanoTime();
         Race race = connecting;
         return silentUntilNanos - now > 0
-                || (race != null && !race.isOver() && now - connectingSinceNanos > patienceNanos());
+                || (race != null
+                        && !race.isOver()
+                        && openLink() == null
+                        && now - connectingSinceNanos > patienceNanos());
+    }
+
+    /** Whether it has no link, and the last attempt to open one failed or takes long. */
+    boolean isOutOfReach() {
+        Race race = connecting;
+        return openLink() == null && race != null && (race.hasFailed() || isSilent());
     }
 
     /** Whether somebody has begun to open a link, and it is not clear yet whether that works. */

@@ -15,11 +15,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Nodes come, go, fall silent and change addresses while a client is connected. Single attempts
@@ -69,11 +72,14 @@ class ChangingClusterTest {
     }
 
     private long next() throws ClientException {
+        return orders().next(MINUTES_10);
+    }
+
+    private SequenceHandle orders() throws ClientException {
         return client.compile(
                         "public", "select nextval('orders')", List.of(), Deadline.after(MINUTES_10))
                 .sequences()
-                .get(0)
-                .next(MINUTES_10);
+                .get(0);
     }
 
     private Endpoint at(String host, int node) {
@@ -121,6 +127,27 @@ class ChangingClusterTest {
         client.ping(MINUTES_10);
         cluster.leader(1);
         assertThat(next()).isEqualTo(2);
+    }
+
+    /** The nodes' own name leads to where nobody listens, or to no answer at all. */
+    @ParameterizedTest
+    @ValueSource(strings = {"refusing.test", "silent.test"})
+    void findsEachLeaderBehindALoadBalancer(String advertised) throws Exception {
+        names.set("refusing.test", "127.0.0.99");
+        names.hang("silent.test");
+        cluster.advertise(advertised);
+        AtomicInteger turn = new AtomicInteger();
+        try (OddHost balancer =
+                OddHost.passingOn(() -> cluster.node(turn.getAndIncrement() % 3).port())) {
+            connect(balancer.endpoint());
+            SequenceHandle orders = orders();
+            cluster.leader(2);
+            assertThat(orders.next(TimeUnit.SECONDS.toNanos(20))).isEqualTo(2);
+            cluster.leader(1);
+            assertThat(orders.next(TimeUnit.SECONDS.toNanos(20))).isEqualTo(3);
+        } finally {
+            names.release();
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntSupplier;
 
 /** A host that accepts connections and then does something else than a server would. */
 final class OddHost implements Closeable {
@@ -80,6 +81,20 @@ final class OddHost implements Closeable {
                 });
     }
 
+    /** Passes each connection on to a port of this machine, as a load balancer does. */
+    static OddHost passingOn(IntSupplier port) throws IOException {
+        return new OddHost(
+                client -> {
+                    try (Socket node =
+                            new Socket(InetAddress.getLoopbackAddress(), port.getAsInt())) {
+                        begin(
+                                from -> from.getInputStream().transferTo(client.getOutputStream()),
+                                node);
+                        client.getInputStream().transferTo(node.getOutputStream());
+                    }
+                });
+    }
+
     Endpoint endpoint() {
         return new Endpoint("127.0.0.1", listener.getLocalPort());
     }
@@ -122,13 +137,17 @@ final class OddHost implements Closeable {
             try {
                 Socket connection = listener.accept();
                 connections.add(connection);
-                Thread server = new Thread(() -> serve(behaviour, connection), "odd-host");
-                server.setDaemon(true);
-                server.start();
+                begin(behaviour, connection);
             } catch (IOException e) {
                 return;
             }
         }
+    }
+
+    private static void begin(Behaviour behaviour, Socket connection) {
+        Thread server = new Thread(() -> serve(behaviour, connection), "odd-host");
+        server.setDaemon(true);
+        server.start();
     }
 
     private static void serve(Behaviour behaviour, Socket connection) {

@@ -84,6 +84,10 @@ public final class Race {
         return outcome.isDone();
     }
 
+    public boolean hasFailed() {
+        return outcome.isCompletedExceptionally();
+    }
+
     /** Tells the reason for each endpoint if all of them fail. */
     public void ifUnreachable(Consumer<String> told) {
         var unused =
