@@ -38,6 +38,8 @@ public final class StatementReader {
     private final StringBuilder pending = new StringBuilder();
     private final StringBuilder beginning = new StringBuilder();
     private int lines;
+    private boolean returnsAreText;
+    private boolean afterReturn;
 
     public StatementReader(BufferedReader in) {
         this.in = in;
@@ -46,7 +48,7 @@ public final class StatementReader {
     /** The next statement without its semicolon; null at the end of the input. */
     public @Nullable String next() throws IOException {
         while (complete.isEmpty()) {
-            String line = in.readLine();
+            String line = readLine();
             if (line == null) {
                 complete.addAll(split(pending.toString()));
                 pending.setLength(0);
@@ -55,6 +57,27 @@ public final class StatementReader {
             add(line);
         }
         return complete.poll();
+    }
+
+    /**
+     * The first line shows how lines end. If by a line feed alone, as in a dump, a carriage return
+     * is a character like others: a name that has one is another name without it.
+     */
+    private @Nullable String readLine() throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int c = in.read(); c >= 0; c = in.read()) {
+            boolean endedAlready = afterReturn && c == '\n';
+            afterReturn = c == '\r' && !returnsAreText;
+            if (endedAlready) {
+                continue;
+            }
+            if (afterReturn || c == '\n') {
+                returnsAreText |= lines == 0 && c == '\n';
+                return line.toString();
+            }
+            line.append((char) c);
+        }
+        return line.isEmpty() ? null : line.toString();
     }
 
     /** Takes one line; the statements that it ends are in {@link #poll}. */

@@ -110,6 +110,26 @@ final class DumpIT {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** As a program makes that reads its names from a file of Windows. */
+    @Test
+    void keepsCarriageReturnsInNamesAndComments() throws Exception {
+        String old = "jdbc:nextval:mem:dump-returns";
+        run(
+                old,
+                List.of(
+                        "CREATE SEQUENCE \"a\r\" START 7",
+                        "COMMENT ON SEQUENCE \"a\r\" IS 'b\r\nc'"));
+        String file = dump(old, 0);
+
+        Run.of("sql", old + "-run", "-q", "-f", file).done();
+        Run.of("import", "--from", file, "--to", old + "-imported").done();
+
+        for (String loaded : List.of(old + "-run", old + "-imported")) {
+            assertThat(next(loaded, "\"a\r\"")).isEqualTo(7);
+            assertThat(Run.of("dump", loaded).done().out()).contains("'b\r\nc'");
+        }
+    }
+
     @Test
     void makesTheSameClusterAgain() throws Exception {
         try (Node old = node("old");

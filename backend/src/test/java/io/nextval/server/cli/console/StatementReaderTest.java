@@ -35,6 +35,17 @@ final class StatementReaderTest {
     }
 
     @Test
+    void endsLinesAsTheFirstOneEnds() throws IOException {
+        String script = "-- a\n\\echo b\nselect 'c\n\nd';\ncreate sequence e\n/\n";
+        List<String> statements = List.of("\\echo b", "select 'c\n\nd'", "create sequence e");
+        for (String end : List.of("\n", "\r\n", "\r")) {
+            assertThat(read(script.replace("\n", end))).isEqualTo(statements);
+        }
+        assertThat(read("\n" + script.replace("\n", "\r\n")))
+                .containsExactly("\\echo b", "select 'c\r\n\r\nd'", "create sequence e");
+    }
+
+    @Test
     void givesNothingForBlanksAndEmptyStatements() throws IOException {
         assertThat(read("")).isEmpty();
         assertThat(read("\n \n;;\n-- only a comment\n;")).isEmpty();
