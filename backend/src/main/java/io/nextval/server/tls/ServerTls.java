@@ -286,7 +286,7 @@ public final class ServerTls implements AutoCloseable {
 
     private void peerFailed(Channel channel, Throwable cause) {
         String why = TlsFailures.describe(cause);
-        if (!(cause instanceof ClosedChannelException)
+        if (!TlsFailures.isBrokenOff(cause)
                 && gate.opens("peer " + host(channel.remoteAddress()) + why)) {
             LOG.warn(
                     "{} was refused at the Raft port, it is no node of this cluster: {}",

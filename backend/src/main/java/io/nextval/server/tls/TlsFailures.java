@@ -1,7 +1,13 @@
 package io.nextval.server.tls;
 
+import io.netty.handler.ssl.SslClosedEngineException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
@@ -15,7 +21,30 @@ public final class TlsFailures {
     private static final List<String> OF_CERTIFICATES =
             List.of("bad_certificate", "certificate_unknown", "unknown_ca", "certificate_expired");
 
+    /** What the JDK makes of the goodbye of a side that has no keys yet: an alert has two bytes. */
+    private static final String PLAIN_ALERT = "AEAD cipher fragment (2)";
+
     private TlsFailures() {}
+
+    /**
+     * True if nobody refused anything: one side left or was silent, as when a node starts or stops.
+     */
+    public static boolean isBrokenOff(Throwable failure) {
+        Throwable root = failure;
+        for (Throwable e = failure; e != null; e = e.getCause()) {
+            root = e;
+            if (e instanceof CertificateException) {
+                return false;
+            }
+        }
+        String message = String.valueOf(root.getMessage());
+        return (root instanceof IOException && !(root instanceof SSLException))
+                || root instanceof SslHandshakeTimeoutException
+                || root instanceof SslClosedEngineException
+                || message.contains(PLAIN_ALERT)
+                || message.contains("close_notify")
+                || message.contains("user_canceled");
+    }
 
     /** True if the other side refused the certificate of this one. */
     public static boolean isRefusedCertificate(Throwable failure) {
@@ -46,6 +75,9 @@ public final class TlsFailures {
             }
         }
         String message = String.valueOf(root.getMessage());
+        if (root instanceof ClosedChannelException || message.contains(PLAIN_ALERT)) {
+            return "the connection ended during the handshake";
+        }
         if (message.contains("Empty client certificate chain")) {
             return "it has no certificate";
         }

@@ -21,6 +21,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -218,6 +219,7 @@ final class PeerConnection implements AutoCloseable {
                 new Bootstrap()
                         .group(loop)
                         .channel(NioSocketChannel.class)
+                        .resolver(PeerNames.RESOLVER)
                         .option(ChannelOption.TCP_NODELAY, true)
                         .option(ChannelOption.SO_KEEPALIVE, true)
                         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
@@ -272,7 +274,7 @@ final class PeerConnection implements AutoCloseable {
         }
         leaveAlone();
         String why = TlsFailures.describe(failure);
-        warn("no TLS with node {} at {}: {}", why);
+        log("no TLS with node {} at {}: {}", failure);
         broken(new IOException(name + ": no TLS: " + why, failure));
     }
 
@@ -290,9 +292,11 @@ final class PeerConnection implements AutoCloseable {
         notBeforeNanos = System.nanoTime() + PAUSE_NANOS;
     }
 
-    private void warn(String text, String why) {
+    private void log(String text, Throwable tlsFailure) {
+        String why = TlsFailures.describe(tlsFailure);
         if (gate.opens(why)) {
-            LOG.warn(text, name, address.getHostString() + ":" + address.getPort(), why);
+            LOG.atLevel(TlsFailures.isBrokenOff(tlsFailure) ? Level.INFO : Level.WARN)
+                    .log(text, name, address.getHostString() + ":" + address.getPort(), why);
         }
     }
 
@@ -353,7 +357,7 @@ final class PeerConnection implements AutoCloseable {
             LOG.debug("connection to {}", name, cause);
             if (context.channel() == channel && cause.getCause() instanceof SSLException refusal) {
                 String why = TlsFailures.describe(refusal);
-                warn("TLS with node {} at {} ended: {}", why);
+                log("TLS with node {} at {} ended: {}", refusal);
                 if (!answered) {
                     leaveAlone();
                 }

@@ -43,8 +43,8 @@ public final class Clusters implements AfterEachCallback {
     }
 
     /** Starts a single server with any arguments and does not wait for it. */
-    public NodeProcess launch(NodeAddress address, List<String> arguments) {
-        return run(address, Distribution.find().command(List.of(), arguments));
+    public NodeProcess launch(NodeAddress address, List<String> arguments, String... jvmOptions) {
+        return run(address, Distribution.find().command(List.of(jvmOptions), arguments));
     }
 
     private NodeProcess run(NodeAddress address, List<String> command) {

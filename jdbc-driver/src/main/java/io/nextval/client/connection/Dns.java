@@ -30,18 +30,9 @@ public final class Dns implements Resolver {
 
     @Override
     public List<InetAddress> addresses(String host, long deadlineNanos) throws IOException {
-        if (isLiteral(host)) {
-            return lookUp(host);
-        }
-        CompletableFuture<List<InetAddress>> fresh = new CompletableFuture<>();
-        CompletableFuture<List<InetAddress>> running = lookups.putIfAbsent(host, fresh);
-        if (running == null) {
-            Threads.start("nextval-lookup", () -> run(host, fresh));
-            running = fresh;
-        }
         try {
             long left = Math.max(0, deadlineNanos - System.nanoTime());
-            return running.get(left, TimeUnit.NANOSECONDS);
+            return find(host).get(left, TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new IOException("the lookup of host " + host + " takes too long", e);
         } catch (ExecutionException e) {
@@ -50,6 +41,21 @@ public final class Dns implements Resolver {
             Thread.currentThread().interrupt();
             throw new IOException("the lookup of host " + host + " was interrupted", e);
         }
+    }
+
+    /** The addresses of a host, without waiting. Others share the future: do not complete it. */
+    public CompletableFuture<List<InetAddress>> find(String host) {
+        CompletableFuture<List<InetAddress>> fresh = new CompletableFuture<>();
+        if (isLiteral(host)) {
+            run(host, fresh);
+            return fresh;
+        }
+        CompletableFuture<List<InetAddress>> running = lookups.putIfAbsent(host, fresh);
+        if (running != null) {
+            return running;
+        }
+        Threads.start("nextval-lookup", () -> run(host, fresh));
+        return fresh;
     }
 
     private void run(String host, CompletableFuture<List<InetAddress>> lookup) {
