@@ -25,6 +25,7 @@ final class EventWatch {
     private final Events events;
     private final Map<Integer, String> leaders = new HashMap<>();
     private Map<String, KnownNode> nodes = Map.of();
+    private boolean caughtUp;
 
     private EventWatch(ClusterView view, Events events) {
         this.view = view;
@@ -52,6 +53,11 @@ final class EventWatch {
 
     private void look() {
         view.members().forEach(this::leader);
+        if (!caughtUp) { // what a starting node reads in the log happened before
+            GroupMember catalog = view.members().get(0);
+            caughtUp = !catalog.leader().isEmpty() && catalog.keepsUp();
+            return;
+        }
         Map<String, KnownNode> now = new TreeMap<>();
         view.knownNodes().forEach(node -> now.put(node.record().id(), node));
         if (!nodes.isEmpty()) {
