@@ -51,7 +51,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * answer committed the last entry is not spare, so as many followers as a majority needs get
  * everything at once; if one of them stalls or dies, a spare one has the entries 4 ms later. What
  * is spare is found out with each answer, so nothing has to be configured or agreed on. It gives a
- * lone caller a tenth more numbers, and 64 callers 6 %.
+ * lone caller a fifth more numbers, and 64 callers a tenth.
  *
  * <p><b>Commit index.</b> It travels with the next entries. If there are none for {@link
  * #COMMIT_PUSH_MILLIS} it is sent alone, so that a follower applies what is committed soon, and
