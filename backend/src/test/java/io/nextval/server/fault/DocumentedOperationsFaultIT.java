@@ -42,7 +42,7 @@ final class DocumentedOperationsFaultIT {
 
     @BeforeEach
     void prepare() throws Exception {
-        page = OperatingPage.read();
+        page = OperatingPage.read("run");
         Path archive = folder.resolve(VERSION + ".tar.gz");
         List<Integer> ports = FreePorts.next(3);
         try (Installation distribution = Installation.create(folder.resolve(VERSION))) {
@@ -52,7 +52,8 @@ final class DocumentedOperationsFaultIT {
         for (int number = 1; number <= 5; number++) {
             machines.add(OperatedMachine.create(number, folder, archive, ports));
         }
-        makeCertificates();
+        shell(OperatingPage.certificates("IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5"));
+        shell("echo secret >password");
     }
 
     @AfterEach
@@ -72,18 +73,6 @@ final class DocumentedOperationsFaultIT {
                         .start()
                         .waitFor();
         assertThat(code).as("%s\n%s", command, Files.readString(output)).isZero();
-    }
-
-    /** By the commands of the page that operating.md names. */
-    private void makeCertificates() throws Exception {
-        String security = Files.readString(OperatingPage.DOCS.resolve("security.md"));
-        int begin = security.indexOf("openssl req");
-        String commands = security.substring(begin, security.indexOf("nextval server", begin));
-        shell(
-                commands.replace(
-                        "IP:127.0.0.1",
-                        "IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5"));
-        shell("echo secret >password");
     }
 
     private OperatedMachine db(int number) {

@@ -14,36 +14,46 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * docs/operating.md: its blocks by the names that a comment before them gives, {@code run NAME}.
+ * docs/operating.md: its blocks by the names that a comment before them gives, {@code run NAME} for
+ * machines and {@code kubernetes NAME}. A block without one is a failure.
  */
-final class OperatingPage {
-    static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
+public final class OperatingPage {
+    public static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
 
     private static final Pattern BLOCK =
-            Pattern.compile("(?:<!-- (?:run (\\w+)|(not run): .*) -->\n)?```\\w+\n(?s:(.*?))```");
+            Pattern.compile("(?:<!-- (run|kubernetes) (\\w+) -->\n)?```\\w+\n(?s:(.*?))```");
 
     private final Map<String, String> blocks = new LinkedHashMap<>();
     private final Set<String> used = new TreeSet<>();
 
-    static OperatingPage read() throws IOException {
+    /** The blocks whose comment begins with this word. */
+    public static OperatingPage read(String kind) throws IOException {
         OperatingPage page = new OperatingPage();
         Matcher block = BLOCK.matcher(Files.readString(DOCS.resolve("operating.md")));
         while (block.find()) {
-            if (block.group(2) == null) {
-                assertThat(block.group(1)).as("name of\n%s", block.group(3)).isNotNull();
-                page.blocks.put(block.group(1), block.group(3));
+            assertThat(block.group(2)).as("name of\n%s", block.group(3)).isNotNull();
+            if (block.group(1).equals(kind)) {
+                page.blocks.put(block.group(2), block.group(3));
             }
         }
         return page;
     }
 
+    /** The commands of security.md that make the files of TLS, with more names for the nodes. */
+    public static String certificates(String names) throws IOException {
+        String security = Files.readString(DOCS.resolve("security.md"));
+        int begin = security.indexOf("openssl req");
+        return security.substring(begin, security.indexOf("nextval server", begin))
+                .replace("IP:127.0.0.1", "IP:127.0.0.1," + names);
+    }
+
     /** A block that is run from here on. */
-    String block(String name) {
+    public String block(String name) {
         used.add(name);
         return Objects.requireNonNull(blocks.get(name), name);
     }
 
-    void assertAllWereRun() {
+    public void assertAllWereRun() {
         assertThat(used).containsExactlyInAnyOrderElementsOf(blocks.keySet());
     }
 }

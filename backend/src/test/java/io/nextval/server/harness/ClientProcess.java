@@ -20,6 +20,12 @@ public final class ClientProcess implements AutoCloseable {
 
     /** Starts a class; each line that it writes is given to {@code lines}, by another thread. */
     public ClientProcess(String main, List<String> arguments, Consumer<String> lines) {
+        this(List.of(), main, arguments, lines);
+    }
+
+    /** The same with more options for its JVM. */
+    public ClientProcess(
+            List<String> options, String main, List<String> arguments, Consumer<String> lines) {
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -28,8 +34,9 @@ public final class ClientProcess implements AutoCloseable {
                                 "-XX:+UseSerialGC",
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
-                                System.getProperty("java.class.path"),
-                                main));
+                                System.getProperty("java.class.path")));
+        command.addAll(options);
+        command.add(main);
         command.addAll(arguments);
         try {
             process =
@@ -43,6 +50,10 @@ public final class ClientProcess implements AutoCloseable {
         reader = new Thread(() -> read(lines), "lines of " + main);
         reader.setDaemon(true);
         reader.start();
+    }
+
+    public boolean alive() {
+        return process.isAlive();
     }
 
     /** Stops all its threads at once (SIGSTOP). */

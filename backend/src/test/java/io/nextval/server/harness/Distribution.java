@@ -96,7 +96,7 @@ public final class Distribution {
         };
     }
 
-    Path folder() {
+    public Path folder() {
         return folder;
     }
 

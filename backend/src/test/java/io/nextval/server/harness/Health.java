@@ -13,7 +13,11 @@ public record Health(int status, String text, Duration taken) {
 
     /** Asks a node that runs. */
     public static Health of(NodeProcess node) {
-        URI uri = URI.create("http://127.0.0.1:" + node.address().httpPort() + "/health/ready");
+        return at(URI.create("http://127.0.0.1:" + node.address().httpPort() + "/health/ready"));
+    }
+
+    /** Asks whoever is there; fails with an {@link UncheckedIOException} if nobody is. */
+    public static Health at(URI uri) {
         long begin = System.nanoTime();
         try {
             HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();

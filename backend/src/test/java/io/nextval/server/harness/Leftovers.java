@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Kills every process that tests of this JVM started, at the latest when the JVM ends. */
-final class Leftovers {
+public final class Leftovers {
     private static final Set<Process> PROCESSES = ConcurrentHashMap.newKeySet();
 
     static {
@@ -17,7 +17,7 @@ final class Leftovers {
 
     private Leftovers() {}
 
-    static void watch(Process process) {
+    public static void watch(Process process) {
         PROCESSES.removeIf(other -> !other.isAlive());
         PROCESSES.add(process);
     }

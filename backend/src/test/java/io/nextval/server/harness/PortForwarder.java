@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * with each answer as a test says.
  */
 public final class PortForwarder implements AutoCloseable {
-    private final int to;
+    private final Target to;
     private final Way back;
     private final ServerSocket listener;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
@@ -38,20 +38,35 @@ public final class PortForwarder implements AutoCloseable {
         byte @Nullable [] pass(byte[] answer) throws IOException;
     }
 
+    /** Opens the connection that the next client is passed on to. */
+    @FunctionalInterface
+    public interface Target {
+        Socket connect() throws IOException;
+    }
+
     public PortForwarder(int to) throws IOException {
+        this(at(to));
+    }
+
+    /** Before several ports, as a load balancer. */
+    public PortForwarder(Target to) throws IOException {
         this(to, InputStream::transferTo);
     }
 
     /** Before a port whose answers begin with their length in four bytes. */
     public PortForwarder(int to, Answers answers) throws IOException {
-        this(to, (from, client) -> passEach(from, client, answers));
+        this(at(to), (from, client) -> passEach(from, client, answers));
     }
 
-    private PortForwarder(int to, Way back) throws IOException {
+    private PortForwarder(Target to, Way back) throws IOException {
         this.to = to;
         this.back = back;
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         daemon(this::accept);
+    }
+
+    private static Target at(int port) {
+        return () -> new Socket(InetAddress.getLoopbackAddress(), port);
     }
 
     public int port() {
@@ -92,7 +107,7 @@ public final class PortForwarder implements AutoCloseable {
                     client.close();
                     continue;
                 }
-                Socket server = new Socket(InetAddress.getLoopbackAddress(), to);
+                Socket server = to.connect();
                 sockets.add(server);
                 daemon(() -> pass(client, server, InputStream::transferTo));
                 daemon(() -> pass(server, client, back));

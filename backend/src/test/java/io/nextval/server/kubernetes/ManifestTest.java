@@ -1,0 +1,78 @@
+package io.nextval.server.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.config.ConfigLoader;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.yaml.snakeyaml.Yaml;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** What backend/docker/kubernetes.yaml tells a node is what a node takes. */
+@Timeout(30)
+final class ManifestTest {
+    private static final String DOMAIN = ".nextval-nodes.default.svc.cluster.local";
+
+    private static Manifest spec(String kind, String name) throws IOException {
+        for (Object each :
+                new Yaml().loadAll(Files.readString(Pod.DOCKER.resolve("kubernetes.yaml")))) {
+            Manifest object = new Manifest(each);
+            if (object.text("kind").equals(kind) && object.text("metadata.name").equals(name)) {
+                return object.at("spec");
+            }
+        }
+        throw new AssertionError("there is no " + kind + " " + name);
+    }
+
+    private static NodeConfig config(Manifest set, String pod) {
+        Map<String, String> variables = set.at("template").variables(pod);
+        variables.put("NEXTVAL_CONFIG", Pod.DOCKER.resolve("container.properties").toString());
+        return ConfigLoader.load(Map.of(), variables);
+    }
+
+    @Test
+    void eachPodIsANodeOfOneCluster() throws IOException {
+        Manifest set = spec("StatefulSet", "nextval");
+        int replicas = Integer.parseInt(set.text("replicas"));
+        for (int i = 0; i < replicas; i++) {
+            String pod = "nextval-" + i;
+            NodeConfig config = config(set, pod);
+            assertThat(config.id()).isEqualTo(pod);
+            assertThat(config.raft()).isEqualTo(new HostPort(pod + DOMAIN, 7651));
+            assertThat(config.advertised()).hasToString(pod + DOMAIN);
+            assertThat(config.peers())
+                    .hasSize(replicas)
+                    .isEqualTo(config(set, "nextval-0").peers());
+        }
+    }
+
+    @Test
+    void theNamesOfTheNodesAreThoseOfTheirService() throws IOException {
+        Manifest set = spec("StatefulSet", "nextval");
+        String service = set.text("serviceName");
+        assertThat(DOMAIN).startsWith("." + service + ".");
+        assertThat(spec("Service", service).text("clusterIP")).isEqualTo("None");
+        Manifest labels = set.at("template.metadata.labels");
+        for (String each : List.of("nextval", service)) {
+            assertThat(spec("Service", each).at("selector")).isEqualTo(labels);
+        }
+        assertThat(spec("PodDisruptionBudget", "nextval").at("selector.matchLabels"))
+                .isEqualTo(labels);
+    }
+
+    @Test
+    void theDataIsOnTheVolume() throws IOException {
+        Manifest set = spec("StatefulSet", "nextval");
+        String volume = set.text("volumeClaimTemplates.0.metadata.name");
+        Manifest mount = set.at("template").at(Manifest.CONTAINER).named("volumeMounts", volume);
+        assertThat(config(set, "nextval-0").data()).startsWithRaw(Path.of(mount.text("mountPath")));
+    }
+}

@@ -1,0 +1,174 @@
+package io.nextval.server.kubernetes;
+
+import io.nextval.server.harness.PortForwarder;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Plays the machines of a Kubernetes cluster: runs the pods that the control plane wants, and has
+ * their volumes, their names, and the service before those that are ready. The test's thread calls
+ * {@link #tend} whenever it waits.
+ */
+final class Pods implements AutoCloseable {
+    private static final String DELETED = "metadata.deletionTimestamp";
+
+    private final ControlPlane api;
+    private final Path folder;
+    private final Map<String, Pod> byUid = new HashMap<>();
+    private final Set<String> readyAddresses = new ConcurrentSkipListSet<>();
+    private final AtomicInteger turn = new AtomicInteger();
+    private final PortForwarder service;
+    private int made;
+
+    Pods(ControlPlane api, Path folder) throws IOException {
+        this.api = api;
+        this.folder = folder;
+        this.service = new PortForwarder(this::connectToNext);
+    }
+
+    /** {@code host:port} of the service. */
+    String service() {
+        return "nextval:" + service.port();
+    }
+
+    /** The option by which a JVM knows the names of this cluster, and no others. */
+    String names() {
+        return "-Djdk.net.hosts.file=" + folder.resolve("hosts");
+    }
+
+    /** For the commands of the distribution. */
+    Map<String, String> environment() {
+        return Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "NEXTVAL_JAVA_OPTS",
+                "-Xms64m -Xmx256m -XX:TieredStopAtLevel=1 -Dnextval.warmUp=false " + names());
+    }
+
+    /** How many pods there have been. */
+    int made() {
+        return made;
+    }
+
+    int ready() {
+        return readyAddresses.size();
+    }
+
+    private Socket connectToNext() throws IOException {
+        List<String> ready = List.copyOf(readyAddresses);
+        if (ready.isEmpty()) {
+            throw new IOException("no pod is ready");
+        }
+        return new Socket(ready.get(turn.getAndIncrement() % ready.size()), Pod.CLIENT_PORT);
+    }
+
+    /** Brings each pod a step nearer to what the control plane wants, and tells it how they are. */
+    void tend() throws IOException, InterruptedException {
+        for (Manifest wanted : api.get("/pods").list("items")) {
+            Pod pod = byUid.get(wanted.text("metadata.uid"));
+            if (pod == null) {
+                make(wanted);
+            } else if (wanted.has(DELETED)) {
+                end(wanted, pod);
+            } else {
+                pod.keepRunning();
+                probe(wanted, pod);
+            }
+        }
+    }
+
+    private static String path(Manifest pod) {
+        return "/pods/" + pod.text("metadata.name");
+    }
+
+    /** A pod whose claim is missing or being deleted has to wait. */
+    private void make(Manifest wanted) throws IOException, InterruptedException {
+        Map<String, Path> mounts = new HashMap<>();
+        for (Manifest mount : wanted.at(Manifest.CONTAINER).list("volumeMounts")) {
+            Manifest volume = wanted.named("spec.volumes", mount.text("name"));
+            if (volume.has("secret")) {
+                mounts.put(mount.text("mountPath"), secret(volume.text("secret.secretName")));
+            } else if (volume.has("persistentVolumeClaim")) {
+                String name = volume.text("persistentVolumeClaim.claimName");
+                List<Manifest> claims =
+                        api.get("/persistentvolumeclaims?fieldSelector=metadata.name=" + name)
+                                .list("items");
+                if (claims.isEmpty() || claims.get(0).has(DELETED)) {
+                    return;
+                }
+                Path disk = folder.resolve(claims.get(0).text("metadata.uid"));
+                mounts.put(mount.text("mountPath"), Files.createDirectories(disk));
+            }
+        }
+        api.call(
+                "POST",
+                path(wanted) + "/binding",
+                "{'metadata': {'name': '%s'}, 'target': {'name': 'here'}}"
+                        .formatted(wanted.text("metadata.name")));
+        made++;
+        byUid.put(
+                wanted.text("metadata.uid"),
+                new Pod(wanted, "127.0.2." + made, mounts, environment(), folder));
+        publishNames();
+    }
+
+    private Path secret(String name) throws IOException, InterruptedException {
+        Path files = Files.createTempDirectory(folder, "secret");
+        Map<?, ?> data = (Map<?, ?>) api.get("/secrets/" + name).at("data").content();
+        for (Map.Entry<?, ?> file : data.entrySet()) {
+            Path written =
+                    Files.write(
+                            files.resolve(file.getKey().toString()),
+                            Base64.getDecoder().decode(file.getValue().toString()));
+            Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("r--r-----"));
+        }
+        return files;
+    }
+
+    private void probe(Manifest wanted, Pod pod) throws IOException, InterruptedException {
+        boolean ready = pod.isReady();
+        if (ready ? readyAddresses.add(pod.address()) : readyAddresses.remove(pod.address())) {
+            api.call(
+                    "PATCH",
+                    path(wanted) + "/status",
+                    "{'status': {'phase': 'Running', 'conditions': [{'type': 'Ready', 'status': '%s'}]}}"
+                            .formatted(ready ? "True" : "False"));
+        }
+    }
+
+    private void end(Manifest wanted, Pod pod) throws IOException, InterruptedException {
+        readyAddresses.remove(pod.address());
+        if (pod.stop()) {
+            byUid.remove(wanted.text("metadata.uid"));
+            publishNames();
+            api.call("DELETE", path(wanted) + "?gracePeriodSeconds=0", "");
+        }
+    }
+
+    private void publishNames() throws IOException {
+        StringBuilder hosts = new StringBuilder("127.0.0.1 localhost nextval\n");
+        byUid.values().forEach(pod -> hosts.append(pod.address() + " " + pod.hostName() + "\n"));
+        Files.move(
+                Files.writeString(folder.resolve("hosts.new"), hosts),
+                folder.resolve("hosts"),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        byUid.values().forEach(Pod::kill);
+        service.close();
+    }
+}
