@@ -93,15 +93,14 @@
     <oracle.version>23.26.4.0.0</oracle.version>
     <mssql.version>13.6.2.jre11</mssql.version>
     <test.jvm>${java.home}/bin/java</test.jvm>
-    <!-- JVMs that run whole-node tests at a time; they wait for clocks a third of their time. -->
-    <test.forks>2</test.forks>
     <test.argLine>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.argLine>
-    <!-- Tests of whole nodes are short programs: compiling them well costs more than it saves. -->
+    <!-- Tests are short programs: compiling them well costs more than it saves. So is Maven itself
+         (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- What server processes are started from in tests: the unpacked distribution. -->
     <nextval.distribution>${maven.multiModuleProjectDirectory}/backend/target/nextval-${project.version}</nextval.distribution>
     <nextval.faults.long>false</nextval.faults.long>
-    <!-- JUnit's expression for the tags of the integration tests that run: the quick check. -->
+    <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
     <!-- build: the newest that run on JDK 17 -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -472,7 +471,8 @@
           <version>3.6.1</version>
           <configuration>
             <jvm>${test.jvm}</jvm>
-            <argLine>${test.argLine} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
+            <argLine>${test.argLine} ${test.compiler} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
+            <groups>${tests.run}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <includes>
@@ -493,7 +493,6 @@
             <jvm>${test.jvm}</jvm>
             <argLine>${test.argLine} ${test.compiler}</argLine>
             <groups>${tests.run}</groups>
-            <forkCount>${test.forks}</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <includes>
@@ -648,14 +647,13 @@
         <module>jdbc-driver/routing</module>
         <module>jdbc-driver/spring/boot-4.0</module>
         <module>examples/quickstart</module>
-        <module>examples/spring-boot</module>
         <module>examples/harness</module>
         <module>examples/invoices</module>
       </modules>
     </profile>
     <profile>
-      <!-- The tests that the quick check leaves out, and no others: those tagged "thorough", and
-           the modules that show the same once more with another version or in another example. -->
+      <!-- The tests that the quick check leaves out: those tagged "thorough", and the modules that
+           show the same once more with another version or in another example. -->
       <id>thorough</id>
       <properties>
         <tests.run>thorough</tests.run>
@@ -663,6 +661,7 @@
       <modules>
         <module>jdbc-driver/hibernate</module>
         <module>jdbc-driver/spring/boot-3.5</module>
+        <module>examples/spring-boot</module>
         <module>examples/shards</module>
         <module>examples/fencing</module>
         <module>examples/ledger</module>
@@ -677,6 +676,18 @@
       <activation>
         <property>
           <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.run>any() | none()</tests.run>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Likewise by -Dtest. -->
+      <id>named-unit-test</id>
+      <activation>
+        <property>
+          <name>test</name>
         </property>
       </activation>
       <properties>
@@ -708,6 +719,7 @@
       <id>fuzz</id>
       <properties>
         <fuzz.seconds>60</fuzz.seconds>
+        <test.compiler>-XX:+TieredCompilation</test.compiler>
       </properties>
       <build>
         <pluginManagement>
@@ -778,7 +790,6 @@
       <id>bench</id>
       <properties>
         <test.compiler>-XX:+TieredCompilation</test.compiler>
-        <test.forks>1</test.forks>
       </properties>
       <modules>
         <module>backend/benchmarks</module>

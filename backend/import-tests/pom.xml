@@ -13,7 +13,6 @@
   <description>Tests only: nextval import on PostgreSQL, MariaDB, H2 and a stand-in for Oracle's catalog.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -11,6 +11,8 @@
   <artifactId>nextval-example-spring-boot</artifactId>
   <name>Nextval example: Spring Boot</name>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencyManagement>

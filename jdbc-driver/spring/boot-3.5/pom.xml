@@ -15,7 +15,6 @@
     <!-- the whole module is a part of -Pthorough -->
     <tests.run>any() | none()</tests.run>
     <maven.install.skip>true</maven.install.skip>
-    <test.forks>2</test.forks>
   </properties>
   <dependencyManagement>
     <dependencies>

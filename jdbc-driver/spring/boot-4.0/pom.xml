@@ -13,7 +13,6 @@
   <description>Tests only: the packed driver in applications of Spring Boot 4.0.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <test.forks>2</test.forks>
   </properties>
   <dependencyManagement>
     <dependencies>

@@ -17,6 +17,7 @@ import io.nextval.sql.statement.CreateSequence;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -157,6 +158,7 @@ final class CatalogQueriesTest {
     }
 
     @Test
+    @Tag("thorough")
     void differentQueriesLeaveNoClassesAndFewPlansBehind() throws Exception {
         queries.warmUp();
         assertThat(queries.engine().plans().size()).as("planned examples").isEqualTo(3);
@@ -223,6 +225,7 @@ final class CatalogQueriesTest {
     }
 
     @Test
+    @Tag("thorough")
     void endsQueriesThatRunForTooLong() throws Exception {
         long begin = System.nanoTime();
         String wide = "information_schema.columns ";

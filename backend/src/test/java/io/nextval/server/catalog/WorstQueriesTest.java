@@ -13,6 +13,7 @@ import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,7 @@ final class WorstQueriesTest {
                 "SELECT @last_value@ + @ FROM s@@",
                 "SELECT * FROM (VALUES @(#, 'a')@,@) v@@",
             })
+    @Tag("thorough")
     void noLongQueryIsSlowToPlan(String pattern) throws Exception {
         assertPlannedInTime(pattern, 9_990, 1660, 990, 490, 330, 160, 120, 82, 62, 40);
     }

@@ -2,6 +2,7 @@ package io.nextval.server.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -245,6 +246,7 @@ class HistoryCheckerTest {
 
     @Test
     @Timeout(value = 90, unit = TimeUnit.SECONDS)
+    @Tag("thorough")
     void checksAMillionOperationsInSeconds() {
         History history = new RandomHistory(7, 64, 16_000, 0.01).make();
         assertThat(history.operations()).hasSizeGreaterThan(1_000_000);

@@ -26,6 +26,7 @@ import io.nextval.wire.Welcome;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -202,6 +203,7 @@ final class LoginIT {
 
     /** The driver refuses to hash more often than it takes for reasonable. */
     @Test
+    @Tag("thorough")
     void letsInWhoHasTheMostIterationsThatAVerifierMayHave() throws Exception {
         Node node = start(passwordFile("secret"));
         int most = ServerLimits.SCRAM_ITERATIONS_MAX.asInt();

@@ -23,6 +23,7 @@ import io.nextval.server.command.Task;
 import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -171,6 +172,7 @@ class LimitsTest {
     }
 
     @Test
+    @Tag("thorough")
     void refusesASequenceBeyondTheLimitAndRestoresAsManyAsTheLimit() {
         int limit = StateLimits.SEQUENCES_PER_GROUP_MAX;
         for (int i = 1; i <= limit; i++) {
