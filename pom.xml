@@ -97,6 +97,7 @@
     <!-- Tests are short programs: compiling them well costs more than it saves. So is Maven itself
          (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <unit-test.compiler>${test.compiler}</unit-test.compiler>
     <!-- What server processes are started from in tests: the unpacked distribution. -->
     <nextval.distribution>${maven.multiModuleProjectDirectory}/backend/target/nextval-${project.version}</nextval.distribution>
     <nextval.faults.long>false</nextval.faults.long>
@@ -471,7 +472,7 @@
           <version>3.6.1</version>
           <configuration>
             <jvm>${test.jvm}</jvm>
-            <argLine>${test.argLine} ${test.compiler} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
+            <argLine>${test.argLine} ${unit-test.compiler} -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</argLine>
             <groups>${tests.run}</groups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
@@ -657,6 +658,8 @@
       <id>thorough</id>
       <properties>
         <tests.run>thorough</tests.run>
+        <!-- These hold limits of time and look for races: in code that is compiled as users' is. -->
+        <unit-test.compiler>-XX:+TieredCompilation</unit-test.compiler>
       </properties>
       <modules>
         <module>jdbc-driver/hibernate</module>

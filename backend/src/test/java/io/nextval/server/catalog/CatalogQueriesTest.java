@@ -158,7 +158,6 @@ final class CatalogQueriesTest {
     }
 
     @Test
-    @Tag("thorough")
     void differentQueriesLeaveNoClassesAndFewPlansBehind() throws Exception {
         queries.warmUp();
         assertThat(queries.engine().plans().size()).as("planned examples").isEqualTo(3);

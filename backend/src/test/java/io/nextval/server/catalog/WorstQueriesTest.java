@@ -113,6 +113,7 @@ final class WorstQueriesTest {
                 "SELECT @CASE @@last_value@ WHEN 1 THEN 2 WHEN 3 THEN 4 END@ FROM s",
                 "SELECT @abs(@@last_value@)@ FROM s",
             })
+    @Tag("thorough")
     void noDeepQueryIsSlowToPlan(String pattern) throws Exception {
         assertPlannedInTime(pattern, 63, 60, 31, 14, 12, 8, 4);
     }
