@@ -434,7 +434,9 @@ public final class GroupMember implements AutoCloseable {
             return true;
         }
         LifeCycle.State s = d.getInfo().getLifeCycleState();
-        return (s != LifeCycle.State.EXCEPTION && !s.isClosingOrClosed()) || demoted();
+        boolean ended = s == LifeCycle.State.EXCEPTION || s.isClosingOrClosed();
+        // Asked last: another thread may be reopening the group, which lets go of it first.
+        return !ended || demoted() || !d.equals(division);
     }
 
     /**

@@ -234,15 +234,23 @@ final class PeerService implements RaftServerRpc {
                 AppendEntriesReplyProto.parser());
     }
 
-    /** A candidate has voted for itself before it asks others. */
+    /**
+     * A candidate has voted for itself before it asks others.
+     *
+     * <p>One that has missed the entry which took its vote away is told by the leader to shut down,
+     * and Ratis would end the group here as if it had failed. That answer counts as a plain no: a
+     * learner gets the entry later, and only the catalog says whether a node was removed.
+     */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         DurableVotes.force(server, request);
-        return ask(
-                PeerCall.REQUEST_VOTE,
-                request.getServerRequest().getReplyId(),
-                request,
-                RequestVoteReplyProto.parser());
+        RequestVoteReplyProto reply =
+                ask(
+                        PeerCall.REQUEST_VOTE,
+                        request.getServerRequest().getReplyId(),
+                        request,
+                        RequestVoteReplyProto.parser());
+        return reply.toBuilder().clearShouldShutdown().build();
     }
 
     @Override
