@@ -61,12 +61,13 @@ final class GroupStateMachine extends BaseStateMachine {
 
     /**
      * What a node that starts again has to apply at most: some 0.3 seconds of work. A new sequence
-     * counts as much as an entry, which may make hundreds. A large state, which takes long to
-     * write, is saved less often.
+     * counts as much as an entry, which may make hundreds, and a long entry as much as several. A
+     * large state, which takes long to write, is saved less often.
      */
     private static final long ENTRIES_UNSAVED_MAX = 10_000;
 
-    private static final int BYTES_FOR_AN_ENTRY = 400;
+    private static final int LOG_BYTES_FOR_AN_ENTRY = 200;
+    private static final int STATE_BYTES_FOR_AN_ENTRY = 400;
 
     /** At full load, what is written of a large state takes so small a part of the time. */
     private static final int TIMES_BETWEEN_SAVES = 10;
@@ -108,6 +109,9 @@ final class GroupStateMachine extends BaseStateMachine {
 
     /** How many sequences are in it. */
     private volatile int savedSequences;
+
+    /** What the entries since the last one count for by their length; the apply thread only. */
+    private long unsavedLength;
 
     /** After one that failed: a long log asks for another with each entry. */
     private volatile long saveNotBefore = System.nanoTime();
@@ -243,8 +247,8 @@ final class GroupStateMachine extends BaseStateMachine {
         long handedOutBefore = state.handedOut();
         List<Answer> answers;
         Batch batch;
+        ByteString data = entry.getStateMachineLogEntry().getLogData();
         try {
-            ByteString data = entry.getStateMachineLogEntry().getLogData();
             batch = BatchCodec.decode(data.asReadOnlyByteBuffer());
             answers = apply(batch);
         } catch (CommandFormatException e) {
@@ -257,8 +261,8 @@ final class GroupStateMachine extends BaseStateMachine {
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         member.applied(batch, state);
-        int created = Math.max(0, state.size().sequences() - savedSequences);
-        if (entry.getIndex() - snapshotIndex.get() + created >= saveAfterEntries
+        unsavedLength += data.size() / LOG_BYTES_FOR_AN_ENTRY;
+        if (unsaved(entry.getIndex()) >= saveAfterEntries
                 && System.nanoTime() - startedNanos >= 0) {
             saveIfPossible(false);
         }
@@ -273,6 +277,12 @@ final class GroupStateMachine extends BaseStateMachine {
             return CompletableFuture.completedFuture(Message.EMPTY);
         }
         return CompletableFuture.completedFuture(PeerRequests.reply(batch, answers));
+    }
+
+    /** The work that no snapshot has, up to this entry: see {@link #ENTRIES_UNSAVED_MAX}. */
+    private long unsaved(long index) {
+        int created = state.size().sequences() - savedSequences;
+        return index - snapshotIndex.get() + Math.max(created, unsavedLength);
     }
 
     private void passed(long index, EntryTimes entry, long from) {
@@ -351,6 +361,7 @@ final class GroupStateMachine extends BaseStateMachine {
             }
             long pause = System.nanoTime() - from;
             int sequences = state.size().sequences();
+            unsavedLength = 0;
             saver.execute(() -> save(snapshot, at, sequences, from, pause));
         }
     }
@@ -368,7 +379,7 @@ final class GroupStateMachine extends BaseStateMachine {
     private void save(SnapshotWriter snapshot, TermIndex at, int sequences, long from, long pause) {
         try {
             long bytes = snapshots.write(snapshot, at);
-            saveAfterEntries = Math.max(ENTRIES_UNSAVED_MAX, bytes / BYTES_FOR_AN_ENTRY);
+            saveAfterEntries = Math.max(ENTRIES_UNSAVED_MAX, bytes / STATE_BYTES_FOR_AN_ENTRY);
             savedSequences = sequences;
             snapshotIndex.accumulateAndGet(at.getIndex(), Math::max);
             member.meters().saved(bytes, pause, System.nanoTime() - from);

@@ -13,6 +13,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.tls.ServerTls;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.Ticket;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -34,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -42,6 +44,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 @Timeout(60)
 class GroupStateMachineTest {
@@ -91,30 +94,62 @@ class GroupStateMachineTest {
     /** Ratis asks much later, and a node that starts again applies all that was not saved. */
     @Test
     void savesTheStateUnaskedAfterTenThousandEntries() throws Exception {
-        ExecutorService saver = Executors.newSingleThreadExecutor();
-        RaftGroupId id = RaftGroupId.randomId();
-        try (GroupMember member =
-                        new GroupMember(GROUP, id, List::of, new Readers(), ServerTls.OFF);
-                RaftStorage storage = storage();
-                GroupStateMachine machine =
-                        new GroupStateMachine(GROUP, member, saver, failure -> {})) {
-            machine.initialize(noServer(), id, storage);
-            apply(machine, 9_000);
-            assertThat(machine.saving()).isFalse();
-            apply(machine, 10_000);
+        long saved =
+                savedAfter(
+                        machine -> {
+                            apply(machine, 9_000);
+                            assertThat(machine.saving()).isFalse();
+                            apply(machine, 10_000);
+                        });
 
-            await("it is saved")
-                    .atMost(Duration.ofSeconds(20))
-                    .until(() -> machine.getLatestSnapshot() != null);
-            assertThat(machine.getLatestSnapshot().getIndex()).isEqualTo(10_000);
-        } finally {
-            saver.shutdown();
-        }
+        assertThat(saved).isEqualTo(10_000);
     }
 
     /** They may all be in a few entries, and making them again takes as long. */
     @Test
     void savesTheStateUnaskedAfterTenThousandNewSequences() throws Exception {
+        long saved =
+                savedAfter(
+                        machine -> {
+                            apply(machine, 1, new Command.AdoptSlots(0, 4095));
+                            for (int task = 1; task <= 10; task++) {
+                                assertThat(machine.saving()).isFalse();
+                                Command.CreateStep step = thousandSequences(task);
+                                apply(machine, task + 1, step, step.finished());
+                            }
+                        });
+
+        assertThat(saved).isEqualTo(11);
+    }
+
+    /** Such are the catalog's, when sequences are created in batches: it gets none of them. */
+    @Test
+    void savesTheStateUnaskedAfterTwoMegabytesOfEntriesThatLeaveNothingInIt() throws Exception {
+        Command[] draws = new Command[1_000];
+        Arrays.fill(draws, new Command.NextByName(new Ticket(1, 1, 1), "public", "s", 1, true));
+        int entries = 2_000_000 / BatchCodec.encode(new Batch(1, List.of(draws))).length;
+
+        long saved =
+                savedAfter(
+                        machine -> {
+                            for (int index = 1; index <= entries + 1; index++) {
+                                apply(machine, index, draws);
+                            }
+                        });
+
+        assertThat(saved).isBetween(entries * 9L / 10, entries + 1L);
+    }
+
+    private static Command.CreateStep thousandSequences(int task) {
+        List<NewSequence> sequences = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            sequences.add(new NewSequence(new Target("public", "s" + task + "_" + i), 0, PLAIN));
+        }
+        return new Command.CreateStep(task, false, 0, sequences);
+    }
+
+    /** The last entry in the snapshot that a new group saves when it is given this log. */
+    private long savedAfter(Consumer<GroupStateMachine> log) throws Exception {
         ExecutorService saver = Executors.newSingleThreadExecutor();
         RaftGroupId id = RaftGroupId.randomId();
         try (GroupMember member =
@@ -123,22 +158,11 @@ class GroupStateMachineTest {
                 GroupStateMachine machine =
                         new GroupStateMachine(GROUP, member, saver, failure -> {})) {
             machine.initialize(noServer(), id, storage);
-            apply(machine, 1, new Command.AdoptSlots(0, 4095));
-            for (int task = 1; task <= 10; task++) {
-                assertThat(machine.saving()).isFalse();
-                List<NewSequence> sequences = new ArrayList<>();
-                for (int i = 0; i < 1_000; i++) {
-                    Target name = new Target("public", "s" + task + "_" + i);
-                    sequences.add(new NewSequence(name, 0, PLAIN));
-                }
-                Command.CreateStep step = new Command.CreateStep(task, false, 0, sequences);
-                apply(machine, task + 1, step, step.finished());
-            }
-
+            log.accept(machine);
             await("it is saved")
                     .atMost(Duration.ofSeconds(20))
-                    .until(() -> machine.getLatestSnapshot() != null);
-            assertThat(machine.getLatestSnapshot().getIndex()).isEqualTo(11);
+                    .until(() -> machine.getLatestSnapshot() != null && !machine.saving());
+            return machine.getLatestSnapshot().getIndex();
         } finally {
             saver.shutdown();
         }
