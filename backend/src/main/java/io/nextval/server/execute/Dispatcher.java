@@ -88,14 +88,14 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     }
 
     /**
-     * Some time after there are leaders: whoever waits for the first numbers since all nodes were
-     * down needs every bit of the processor.
+     * Some time after this node has caught up with leaders: whoever waits for the first numbers
+     * since all nodes were down needs every bit of the processor.
      */
     private void warmUpLater() {
-        boolean leaders = view.members().stream().noneMatch(member -> member.leader().isEmpty());
+        boolean serves = view.members().stream().allMatch(GroupMember::hasAppliedTerm);
         CompletableFuture.delayedExecutor(
-                        leaders ? SETTLED_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
-                .execute(leaders ? this::warmUp : this::warmUpLater);
+                        serves ? SETTLED_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(serves ? this::warmUp : this::warmUpLater);
     }
 
     private void warmUp() {

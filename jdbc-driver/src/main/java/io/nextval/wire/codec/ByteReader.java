@@ -13,6 +13,9 @@ import java.util.function.Function;
  * The failure that is thrown is its owner's. One thread at a time.
  */
 public final class ByteReader {
+    /** What {@link String} makes of bytes that are not UTF-8. */
+    private static final char REPLACEMENT = '\uFFFD';
+
     private final ByteBuffer buffer;
     private final int origin;
     private final Function<String, ? extends RuntimeException> failure;
@@ -164,12 +167,13 @@ public final class ByteReader {
 
     public String readText(int bytesMax, String what) {
         int length = (int) readUpTo(bytesMax, what + " length");
-        need(length, what);
-        ByteBuffer utf8 = buffer.slice(buffer.position(), length);
+        byte[] utf8 = readBytes(length, what);
+        String text = new String(utf8, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return text; // a decoder, which tells whether that was sent, costs several times more
+        }
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
-            buffer.position(buffer.position() + length);
-            return text;
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString();
         } catch (CharacterCodingException e) {
             throw fail(what + " is not UTF-8");
         }

@@ -91,6 +91,15 @@ class FrameCodecTest {
     }
 
     @Test
+    void readsTheCharacterThatStandsForBytesWhichAreNotUtf8() {
+        ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex("0461efbfbd"));
+        ByteReader in = new ByteReader(bytes, IllegalArgumentException::new);
+
+        assertThat(in.readText(10, "name")).isEqualTo("a\uFFFD");
+        assertThat(in.remaining()).isZero();
+    }
+
+    @Test
     void refusesLengthsOutsideTheLimit() {
         assertThat(FrameCodec.checkLength(1024, 1024)).isEqualTo(1024);
         for (int length : new int[] {0, 1, 1025, Integer.MAX_VALUE, -1, Integer.MIN_VALUE}) {
