@@ -48,6 +48,9 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     private @Nullable Path installed;
     private @Nullable Path received;
 
+    /** Whether a snapshot was loaded or written. */
+    private volatile boolean known;
+
     @Override
     public void init(RaftStorage storage) throws IOException {
         installed = storage.getStorageDir().getStateMachineDir().toPath();
@@ -105,8 +108,22 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             changing.unlock();
         }
         forceFolder(file);
-        updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), at));
+        remember(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), at));
         return bytes;
+    }
+
+    private void remember(SingleFileSnapshotInfo snapshot) {
+        updateLatestSnapshot(snapshot);
+        known = true;
+    }
+
+    /**
+     * The newest that was loaded or written; null before the first. Ratis would search the folder
+     * until then, for each request of a leader, and fail if the first one is written meanwhile.
+     */
+    @Override
+    public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
+        return known ? super.getLatestSnapshot() : null;
     }
 
     /**
@@ -167,7 +184,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         if (info == null) {
             return null;
         }
-        updateLatestSnapshot(info);
+        remember(info);
         return read(info);
     }
 

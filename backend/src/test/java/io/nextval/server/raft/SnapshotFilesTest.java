@@ -47,6 +47,21 @@ class SnapshotFilesTest {
         assertThat(Objects.requireNonNull(reopened().load()).at()).isEqualTo(NEWER);
     }
 
+    /** Ratis asks with each request of a leader, and its search fails if it meets a first save. */
+    @Test
+    void tellsOfTheLatestSnapshotWithoutLookingIntoTheFolder() throws IOException {
+        SnapshotFiles files = open(RaftStorage.StartupOption.FORMAT);
+        reopened().write(state(), OLDER);
+        assertThat(files.getLatestSnapshot()).isNull();
+
+        assertThat(files.load()).isNotNull();
+        assertThat(Objects.requireNonNull(files.getLatestSnapshot()).getTermIndex())
+                .isEqualTo(OLDER);
+        files.write(state(), NEWER);
+        assertThat(Objects.requireNonNull(files.getLatestSnapshot()).getTermIndex())
+                .isEqualTo(NEWER);
+    }
+
     @Test
     void refusesASnapshotWithAFlippedByteAndNamesIt() throws IOException {
         SnapshotFiles files = open(RaftStorage.StartupOption.FORMAT);
