@@ -80,6 +80,7 @@ final class ClassArchive {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + Path.of(home, "conf", "server.jvm.options"));
+        command.add("-XX:TieredStopAtLevel=1"); // it ends before better code would pay
         command.addAll(List.of("-XX:ArchiveClassesAtExit=" + to, "-Xlog:cds=error"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.add(Training.class.getName());

@@ -96,7 +96,9 @@ final class OperatedMachine implements AutoCloseable {
         environment.put("ROOT", root.toString());
         environment.put("TEST", Long.toString(ProcessHandle.current().pid()));
         environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.put("NEXTVAL_JAVA_OPTS", "-Xms64m -Xmx256m -XX:TieredStopAtLevel=1");
+        environment.put(
+                "NEXTVAL_JAVA_OPTS",
+                "-Xms64m -Xmx256m -XX:TieredStopAtLevel=1 -Dnextval.warmUp=false");
         environment.put("NEXTVAL_HTTP", host() + ":" + ports.get(2));
         environment.put(
                 "PATH",
