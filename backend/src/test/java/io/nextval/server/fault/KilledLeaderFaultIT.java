@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** How long a caller waits when its leader is killed. */
@@ -34,7 +35,7 @@ class KilledLeaderFaultIT {
 
     /**
      * Whoever stands first has to win: after an election that failed, nobody stands for seconds.
-     * That is told by who leads in the end, however busy the machine is.
+     * That is told by who leads next, however busy the machine is.
      */
     @Test
     void theFollowerThatStandsFirstWinsThoughOneOfThemLacksEntries() throws SQLException {
@@ -56,10 +57,13 @@ class KilledLeaderFaultIT {
                 caller.awaitAnswers(100);
 
                 waits.add(caller.longestWait());
-                NodeProcess next = cluster.awaitOtherLeader(group, leader);
-                String log = next.errors().substring(before.get(others.indexOf(next)));
+                List<String> logs =
+                        others.stream()
+                                .map(n -> n.errors().substring(before.get(others.indexOf(n))))
+                                .toList();
+                String log = ofFirstLeader(logs, group);
                 if (!log.contains(leader.id() + " has ended, standing for election")) {
-                    lost.add(leader.id() + " → " + next.id());
+                    lost.add(log);
                 }
                 cluster.restart(leader);
             }
@@ -67,5 +71,16 @@ class KilledLeaderFaultIT {
         assertThat(lost).as("leads that passed by another election than the first").isEmpty();
         waits.sort(null);
         assertThat(waits.get(KILLS / 2)).as("median of %s", waits).isLessThan(MEDIAN_MAX);
+    }
+
+    /** Who leads by now may have been handed the lead. Lines begin with their time. */
+    private static String ofFirstLeader(List<String> logs, int group) {
+        String first =
+                logs.stream()
+                        .flatMap(String::lines)
+                        .filter(line -> line.endsWith("group " + group + ": leading"))
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
+        return logs.stream().filter(log -> log.contains(first)).findFirst().orElseThrow();
     }
 }
