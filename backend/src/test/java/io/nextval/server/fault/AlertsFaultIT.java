@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.harness.Clusters;
+import io.nextval.server.harness.FaultyMachine;
 import io.nextval.server.harness.NodeProcess;
 import io.nextval.server.harness.Prometheus;
 import io.nextval.server.harness.Prometheus.Alert;
-import io.nextval.server.harness.SlowDisk;
 import io.nextval.server.harness.SmallDisk;
 import io.nextval.server.harness.Sql;
 import io.nextval.server.harness.SteadyCaller;
@@ -106,15 +106,14 @@ class AlertsFaultIT {
     @Test
     void whatOneNodeLacksFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
-        assumeTrue(SlowDisk.isPossible(), "no C compiler");
+        assumeTrue(FaultyMachine.isPossible(), "no C compiler");
         assumeTrue(SmallDisk.isPossible(clusters.newFolder()), "this user can not mount a disk");
         TestAuthority authority = new TestAuthority(folder, "ca");
         TestCluster cluster = clusters.prepare(1, certificate(authority, "60"));
         NodeProcess node = cluster.nodes().get(0);
         SmallDisk disk = new SmallDisk(node.address());
         smallDisk = Optional.of(disk);
-        SlowDisk slowDisk = new SlowDisk(folder);
-        slowDisk.attach(node);
+        FaultyMachine slowDisk = FaultyMachine.attach(node, folder);
         cluster.restartAll();
 
         try (Prometheus prometheus = watch(programs, cluster)) {
@@ -228,10 +227,11 @@ class AlertsFaultIT {
                 () -> Sql.failure(url, "SELECT NEXTVAL('no_such_sequence')"));
     }
 
-    private void drawSlowly(Prometheus prometheus, String url, SlowDisk disk) throws Exception {
+    private void drawSlowly(Prometheus prometheus, String url, FaultyMachine disk)
+            throws Exception {
         Sql.execute(url, "CREATE SEQUENCE orders");
         try (SteadyCaller caller = new SteadyCaller(url, "orders")) {
-            Cause slow = once(() -> disk.slow(true));
+            Cause slow = once(() -> disk.disk(FaultyMachine.Disk.SLOW));
             expect(
                     prometheus,
                     Set.of("NextvalSlowFsync", "NextvalSlowCommit"),
@@ -239,7 +239,7 @@ class AlertsFaultIT {
                         slow.happen();
                         caller.awaitAnswers(1);
                     });
-            disk.slow(false);
+            disk.disk(FaultyMachine.Disk.HEALTHY);
             caller.awaitAnswers(100);
         }
     }
