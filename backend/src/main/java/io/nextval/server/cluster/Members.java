@@ -1,6 +1,7 @@
 package io.nextval.server.cluster;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.raft.GroupMember;
@@ -55,6 +56,7 @@ final class Members implements AutoCloseable {
     private final Set<String> hosts = new TreeSet<>();
 
     private final DataFolder folder;
+    private final OlderLeaders olderLeaders;
     private final Consumer<StartupException> fatal;
     private final ScheduledExecutorService thread;
     private volatile NodeIdentity identity;
@@ -69,12 +71,14 @@ final class Members implements AutoCloseable {
             ServerTls tls,
             NodeIdentity identity,
             DataFolder folder,
+            OtherNodes others,
             Consumer<StartupException> fatal) {
         this.raft = raft;
         this.tls = tls;
         identity.peers().values().forEach(peer -> hosts.add(peer.host()));
         this.identity = identity;
         this.folder = folder;
+        this.olderLeaders = new OlderLeaders(others);
         this.fatal = fatal;
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(
@@ -97,6 +101,7 @@ final class Members implements AutoCloseable {
      * What the catalog says, as of one moment.
      *
      * @param expected hosts from which others are to join
+     * @param replicas a value of {@link Replicas}
      * @param formed whether all nodes of the new cluster are in it; before that, one that it does
      *     not know has not left
      */
@@ -107,7 +112,7 @@ final class Members implements AutoCloseable {
             return new Plan(
                     catalog.expectedHosts(),
                     catalog.knownNodes(),
-                    catalog.replicas(),
+                    catalog.replicasSetting(),
                     !catalog.slots().isEmpty());
         }
 
@@ -194,7 +199,19 @@ final class Members implements AutoCloseable {
 
     private List<String> wanted(GroupMember member, Plan plan) {
         return GroupLayout.members(
-                member.group(), raft.members().size() - 1, plan.nodes(), plan.replicas());
+                member.group(), raft.members().size() - 1, plan.nodes(), voters(member, plan));
+    }
+
+    /** During an upgrade, a group that has three voters by default keeps three. */
+    private int voters(GroupMember member, Plan plan) {
+        boolean growsByDefault =
+                plan.replicas() == Replicas.UNSET
+                        && member.group() != GroupState.CATALOG_GROUP
+                        && plan.staying().size() >= Replicas.DEFAULT_VOTERS
+                        && member.peers().members().size() <= OlderLeaders.VOTERS;
+        return growsByDefault && olderLeaders.possible()
+                ? OlderLeaders.VOTERS
+                : Replicas.voters(plan.replicas());
     }
 
     /**

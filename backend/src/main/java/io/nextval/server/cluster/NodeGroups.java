@@ -175,7 +175,7 @@ public final class NodeGroups implements AutoCloseable {
         }
         age.check(opened);
         NodeIdentity belongs = known;
-        membership = new Members(opened, tls, belongs, folder, fatal);
+        membership = new Members(opened, tls, belongs, folder, others, fatal);
         steward =
                 new Steward(
                         opened,

@@ -30,7 +30,11 @@ public final class OtherNodes implements AutoCloseable {
     /** Which groups it can lead without keeping callers waiting. */
     static final String WHICH_LEADS = "which leads do you take";
 
-    private static final Set<String> QUESTIONS = Set.of(HOW_ARE_YOU, WHAT_HAPPENED, WHICH_LEADS);
+    /** Whether it keeps five voters per group by default. */
+    static final String DEFAULT_VOTERS = "do you keep five voters";
+
+    private static final Set<String> QUESTIONS =
+            Set.of(HOW_ARE_YOU, WHAT_HAPPENED, WHICH_LEADS, DEFAULT_VOTERS);
     private static final long IDLE_SECONDS = 30;
 
     private final Supplier<Map<String, HostPort>> nodes;

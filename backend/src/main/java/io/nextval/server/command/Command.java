@@ -551,7 +551,7 @@ public sealed interface Command {
         }
     }
 
-    /** Says how many members a sequencer group has if there are enough nodes; for the catalog. */
+    /** Sets the number of voters per group, as a value of {@link Replicas}; for the catalog. */
     record SetReplicas(Ticket ticket, int replicas) implements Ticketed {}
 
     /**

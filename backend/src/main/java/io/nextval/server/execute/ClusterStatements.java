@@ -3,6 +3,7 @@ package io.nextval.server.execute;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.Departure;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.GroupState;
 import io.nextval.sql.SqlException;
@@ -82,7 +83,7 @@ final class ClusterStatements {
                     : planned.proposed(command, Wording.NONE.and(NO_CERTIFICATES));
         }
         int replicas = ((SetReplicas) statement).replicas();
-        Command.Ticketed command = new Command.SetReplicas(ticket, replicas);
+        Command.Ticketed command = new Command.SetReplicas(ticket, Replicas.explicit(replicas));
         int nodes = view.nodes().size();
         return replicas <= nodes
                 ? planned.proposed(command)

@@ -57,6 +57,7 @@ final class Failures {
                     olderNodes(
                             "group " + group + " can not keep keys or accounts before all of its");
             case CREATIONS -> olderNodes("sequences can not be created together before all");
+            case REPLICAS -> olderNodes("REPLICAS cannot be set to 3 before all");
         };
     }
 

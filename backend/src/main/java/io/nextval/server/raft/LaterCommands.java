@@ -1,6 +1,7 @@
 package io.nextval.server.raft;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 
@@ -22,7 +23,10 @@ public enum LaterCommands {
     KEYS("reads keys?"),
 
     /** What creates several sequences at once. */
-    CREATIONS("reads creations?");
+    CREATIONS("reads creations?"),
+
+    /** An explicit {@code SET REPLICAS 3}, which differs from the default. */
+    REPLICAS("reads replicas?");
 
     /** No name of a node, so that an older one, which takes it for a name, knows none of it. */
     private final String question;
@@ -46,6 +50,9 @@ public enum LaterCommands {
         } else if (asked instanceof Command.BeginTask begin
                 && begin.task() instanceof Task.CreateSequences) {
             return CREATIONS; // not its steps: all were asked before, and one may be dead by now
+        } else if (asked instanceof Command.SetReplicas set
+                && set.replicas() == Replicas.EXPLICIT_THREE) {
+            return REPLICAS;
         }
         return asked instanceof Command.AdmitNode
                         || asked instanceof Command.RemoveNode
@@ -80,6 +87,7 @@ public enum LaterCommands {
             case MEMBERS -> state.knowsMembers();
             case KEYS -> state.knowsKeys();
             case CREATIONS -> state.knowsCreations();
+            case REPLICAS -> state.replicasSetting() == Replicas.EXPLICIT_THREE;
         };
     }
 }

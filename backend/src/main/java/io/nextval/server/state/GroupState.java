@@ -3,6 +3,7 @@ package io.nextval.server.state;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
@@ -320,6 +321,11 @@ public final class GroupState {
 
     /** How many members a sequencer group has if there are enough nodes. Any thread. */
     public int replicas() {
+        return Replicas.voters(catalog.nodes().replicas());
+    }
+
+    /** The stored setting behind {@link #replicas}, a value of {@link Replicas}. Any thread. */
+    public int replicasSetting() {
         return catalog.nodes().replicas();
     }
 

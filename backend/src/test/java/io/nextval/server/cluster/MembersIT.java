@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
@@ -93,7 +94,7 @@ class MembersIT {
 
     @Test
     @Tag("thorough")
-    void fiveNodesAllVoteInTheCatalogAndThreeInTheOtherGroup() {
+    void aClusterThatGrowsToFiveNodesHasFiveVotersUnlessReplicasIsThree() {
         try (GrowingCluster cluster = new GrowingCluster(folder)) {
             create(cluster);
             for (String id : List.of("n2", "n3", "n4", "n5")) {
@@ -101,6 +102,11 @@ class MembersIT {
             }
 
             cluster.awaitMembers(0, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
+            draw(cluster);
+            Command.Ticketed three =
+                    new Command.SetReplicas(cluster.ticket(0), Replicas.explicit(3));
+            assertThat(cluster.ask(0, three)).isInstanceOf(Answer.Done.class);
             cluster.awaitMembers(ORDERS, List.of("n2", "n3", "n4"), List.of("n1", "n5"));
             draw(cluster);
             Command.Ticketed five = new Command.SetReplicas(cluster.ticket(0), 5);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,10 @@ class MembersTest {
 
     @Test
     void setsHowManyMembersAGroupHas() {
+        assertThat(catalog.replicas()).isEqualTo(5);
+        assertThat(setReplicas(7)).isEqualTo(Answers.DONE);
+        assertThat(catalog.replicas()).isEqualTo(7);
+        assertThat(setReplicas(Replicas.explicit(3))).isEqualTo(Answers.DONE);
         assertThat(catalog.replicas()).isEqualTo(3);
         assertThat(setReplicas(5)).isEqualTo(Answers.DONE);
         assertThat(sqlStateOf(setReplicas(4))).isEqualTo("22023");

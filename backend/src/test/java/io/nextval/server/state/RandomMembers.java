@@ -2,6 +2,7 @@ package io.nextval.server.state;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
 import io.nextval.wire.Ticket;
 
 import java.util.SplittableRandom;
@@ -31,7 +32,12 @@ final class RandomMembers {
     /** Something that users ask for. */
     static Command.Ticketed asked(Ticket ticket, SplittableRandom random) {
         return switch (random.nextInt(3)) {
-            case 0 -> new Command.SetReplicas(ticket, random.nextInt(2, 8));
+            case 0 ->
+                    new Command.SetReplicas(
+                            ticket,
+                            random.nextInt(7) == 0
+                                    ? Replicas.EXPLICIT_THREE
+                                    : random.nextInt(2, 8));
             case 1 -> new Command.ExpectHost(ticket, "H" + random.nextInt(9));
             default -> new Command.RemoveNode(ticket, id(random));
         };

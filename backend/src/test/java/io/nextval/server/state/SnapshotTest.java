@@ -72,7 +72,7 @@ class SnapshotTest {
         assertThat(restored.appliedEntries()).isEqualTo(history.size());
         assertThat(restored.nodes()).isEqualTo(replayed.nodes());
         assertThat(restored.knownNodes()).isEqualTo(replayed.knownNodes());
-        assertThat(restored.replicas()).isEqualTo(replayed.replicas());
+        assertThat(restored.replicasSetting()).isEqualTo(replayed.replicasSetting());
         assertThat(restored.slots()).isEqualTo(replayed.slots());
         assertThat(restored.ownedSlots()).isEqualTo(replayed.ownedSlots());
         assertThat(restored.schemas()).isEqualTo(replayed.schemas());

@@ -2,6 +2,7 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.KnownNode;
@@ -29,11 +30,6 @@ import java.util.UUID;
  * and its votes are those of a cluster that went on without it.
  */
 public final class Nodes {
-    /** Members of a sequencer group unless another number was set. */
-    static final int REPLICAS = 3;
-
-    static final Set<Integer> REPLICAS_POSSIBLE = Set.of(3, 5, 7);
-
     private final TreeMap<String, KnownNode> byId = new TreeMap<>();
 
     /** The latest start of each node that told of one, by id. */
@@ -47,7 +43,9 @@ public final class Nodes {
     private volatile List<KnownNode> list = List.of();
     private volatile List<NodeRecord> records = List.of();
     private volatile Set<UUID> removedFolders = Set.of();
-    private volatile int replicas = REPLICAS;
+
+    /** A value of {@link Replicas}. */
+    private volatile int replicas = Replicas.UNSET;
 
     /** What a node says of itself, or the catalog's leader of one; null for any other command. */
     public @Nullable Answer apply(Command command) {
@@ -157,7 +155,7 @@ public final class Nodes {
 
     /** Whether nothing is known but the nodes' records, as before members could change. */
     public boolean plain() {
-        return replicas == REPLICAS
+        return replicas == Replicas.UNSET
                 && removed.isEmpty()
                 && expected.list().isEmpty()
                 && list.stream().allMatch(node -> node.equals(first(node.record())));
@@ -170,7 +168,7 @@ public final class Nodes {
     Answer setReplicas(int number, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
-        } else if (!REPLICAS_POSSIBLE.contains(number)) {
+        } else if (!Replicas.isValid(number)) {
             return NodeRefusals.badReplicas(number);
         }
         replicas = number;
@@ -241,6 +239,7 @@ public final class Nodes {
         return removedFolders.contains(incarnation);
     }
 
+    /** The stored value, see {@link Replicas}. */
     public int replicas() {
         return replicas;
     }

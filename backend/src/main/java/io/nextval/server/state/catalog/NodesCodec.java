@@ -2,6 +2,7 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.state.KnownNode;
 import io.nextval.server.state.SnapshotFormat;
 import io.nextval.server.state.StateLimits;
@@ -40,7 +41,7 @@ final class NodesCodec {
     /** Reads it for the nodes whose records were read. */
     static void read(ByteReader in, Nodes nodes) {
         int replicas = (int) in.readUpTo(Integer.MAX_VALUE, "replicas");
-        in.require(Nodes.REPLICAS_POSSIBLE.contains(replicas), replicas + " replicas,");
+        in.require(Replicas.isValid(replicas), replicas + " replicas,");
         nodes.setReplicas(replicas);
         boolean leaving = false;
         for (KnownNode known : nodes.list()) {

@@ -1,0 +1,113 @@
+package io.nextval.server.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.nextval.server.harness.Clusters;
+import io.nextval.server.harness.Distribution;
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.Seed;
+import io.nextval.server.harness.Sql;
+import io.nextval.server.harness.TestCluster;
+import io.nextval.server.harness.Voters;
+import io.nextval.server.harness.Workload;
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.history.SequenceRule;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Five nodes tolerate two failures by default, in a new cluster and in an upgraded one. */
+@Timeout(400)
+@Tag("thorough")
+class FiveNodesFaultIT {
+    private static final List<String> SEQUENCES =
+            IntStream.range(0, 20).mapToObj(i -> "s" + i).toList();
+
+    @RegisterExtension final Clusters clusters = new Clusters();
+
+    private final long seed = Seed.next("five nodes");
+    private final HistoryRecorder recorder =
+            new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
+
+    @Test
+    void everySequenceServesAfterTwoOfFiveNodesDie() throws Exception {
+        TestCluster cluster = clusters.start(5);
+        for (String sequence : SEQUENCES) {
+            Sql.execute(cluster.url(), "CREATE SEQUENCE " + sequence);
+        }
+        cluster.awaitLeadersWhereTheyBelong();
+        recorder.plan("two killed");
+        try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 4, seed, recorder)) {
+            load.awaitAnswers(300);
+            List<NodeProcess> two = cluster.nodes().subList(1, 3);
+            recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
+            cluster.awaitLeaders();
+            load.awaitAnswers(300);
+            load.stop();
+            assertThat(load.exceptions()).isEmpty();
+        }
+        Verdicts.assertHeld(recorder);
+        for (String sequence : SEQUENCES) {
+            assertThat(Sql.next(cluster.url(), sequence)).isPositive();
+        }
+
+        Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n2");
+        Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n3");
+        Voters.awaitEach(
+                cluster, group -> assertThat(group.members()).containsExactly("n1", "n4", "n5"));
+    }
+
+    @Test
+    void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
+        Optional<Distribution> released = Distribution.released();
+        assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
+        TestCluster cluster = clusters.prepare(5, "-Dnextval.raft.groups=2");
+        cluster.nodes().forEach(node -> cluster.install(released.get(), node));
+        cluster.restartAll();
+        Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
+        // The first release has no learners: all five of its nodes vote, and go on voting.
+        int before = hasLearners(cluster) ? 3 : 5;
+        Voters.awaitCount(cluster, before);
+
+        cluster.nodes().subList(0, 4).forEach(node -> upgrade(cluster, node));
+        await("the voters stay as they are while an older node runs")
+                .during(Duration.ofSeconds(5))
+                .atMost(Duration.ofSeconds(30))
+                .untilAsserted(
+                        () ->
+                                assertThat(Voters.groups(cluster.node("n1")))
+                                        .hasSize(2)
+                                        .allMatch(group -> group.members().size() == before));
+        cluster.awaitOtherLeader(0, cluster.node("n5"));
+        assertThat(Sql.failure(cluster.url(), "ALTER CLUSTER SET REPLICAS 3").getSQLState())
+                .isEqualTo("NV007");
+
+        upgrade(cluster, cluster.node("n5"));
+        Voters.awaitCount(cluster, 5);
+        cluster.killTogether(cluster.nodes().subList(1, 3));
+        cluster.awaitLeaders();
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
+    }
+
+    private static boolean hasLearners(TestCluster cluster) {
+        String unknownNode = "ALTER CLUSTER REMOVE NODE n9";
+        return !"42601".equals(Sql.failure(cluster.url(), unknownNode).getSQLState());
+    }
+
+    private static void upgrade(TestCluster cluster, NodeProcess node) {
+        node.terminate();
+        cluster.install(Distribution.find(), node);
+        cluster.restart(node);
+    }
+}
