@@ -1,6 +1,7 @@
 package io.nextval.server.cluster;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.server.raft.Fsync;
 
 import org.jspecify.annotations.Nullable;
 
@@ -132,10 +133,32 @@ final class DataFolder implements AutoCloseable {
                 throw data(file + " can not be read: " + e.getMessage() + "; remove it", e);
             }
         }
+        syncAncestors();
         UUID incarnation = UUID.randomUUID();
         properties.setProperty("incarnation", incarnation.toString());
         save(properties, file);
         return incarnation;
+    }
+
+    /**
+     * Makes the name of a new data directory durable, and those of the parents that may have been
+     * created with it. A single node that lost its directory would start every sequence again.
+     */
+    private void syncAncestors() {
+        try {
+            Path real = folder.toRealPath();
+            Object device = Files.getAttribute(real, "unix:dev");
+            for (Path parent = real.getParent(); parent != null; parent = parent.getParent()) {
+                if (!Files.isReadable(parent)
+                        || !Files.isWritable(parent)
+                        || !device.equals(Files.getAttribute(parent, "unix:dev"))) {
+                    return;
+                }
+                Fsync.of(parent);
+            }
+        } catch (IOException e) {
+            throw data("the parents of " + folder + " cannot be synced: " + e.getMessage(), e);
+        }
     }
 
     /** Changes a part of the identity, whatever others changed of it since it was read. */
@@ -163,6 +186,7 @@ final class DataFolder implements AutoCloseable {
             for (Path file : files) {
                 Files.delete(file);
             }
+            Fsync.of(folder); // a log without node.properties would be refused
             Files.deleteIfExists(folder.resolve("node.properties"));
         } catch (IOException e) {
             throw data(folder + " can not be emptied: " + e.getMessage(), e);
@@ -213,6 +237,7 @@ final class DataFolder implements AutoCloseable {
         String text = identity.incarnation() + "\n" + why + "\n";
         try {
             Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+            Fsync.of(folder);
         } catch (IOException e) {
             throw data(why + " (and " + file + " can not be written: " + e.getMessage() + ")", e);
         }

@@ -2,13 +2,12 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.raft.Fsync;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.UUID;
@@ -179,24 +178,17 @@ public final class StoppedNode implements AutoCloseable {
     }
 
     private static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        force(to.resolveSibling("."));
-        force(from.resolveSibling("."));
+        Fsync.rename(from, to);
+        Fsync.parentOf(from);
     }
 
     private static void forceAll(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.toList()) {
-                force(file);
+                Fsync.of(file);
             }
         }
-        force(folder.resolveSibling("."));
-    }
-
-    private static void force(Path fileOrFolder) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrFolder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        Fsync.parentOf(folder);
     }
 
     private static void delete(Path folder) throws IOException {

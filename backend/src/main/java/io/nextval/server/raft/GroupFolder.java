@@ -1,93 +1,113 @@
 package io.nextval.server.raft;
 
+import io.nextval.server.transport.ReceivedConfiguration;
+
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.FileUtils;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
 
 /**
- * One group's folder as Ratis lays it out, looked at before Ratis opens it:
+ * One group's directory as a crash may have left it, inspected before Ratis opens it. A starting
+ * node and {@code nextval recover} both take the group's snapshot and log from here.
  *
  * <pre>
  *   current/raft-meta           term and vote
- *   current/raft-meta.conf      the members, and the log entry that named them
- *   current/log_0-99            a full file of the log
- *   current/log_inprogress_100  the one that is written to
+ *   current/raft-meta.conf      the configuration: the members, and the entry that named them
+ *   current/log_0-99            a closed segment, see {@link StoredLog}
+ *   current/log_inprogress_100  the open segment
  *   sm/snapshot.TERM_INDEX      see {@link SnapshotFiles}
+ *   tmp/snapshot-ID/            a snapshot from the leader, until Ratis renames it to sm
+ *   sm.tmpDATE/                 the former sm, until Ratis deletes it
  * </pre>
  *
- * <p>Ratis takes a folder without the first of these for a new one, and an absent snapshot for an
- * empty state. Either way the node would have forgotten what it promised.
+ * <p>Ratis treats a directory without {@code raft-meta} as a new group, and a missing snapshot as
+ * an empty state. Either way the node would forget what it acknowledged, so {@link #whole} checks.
+ *
+ * <p>Ratis acknowledges a received snapshot and deletes what it replaces without waiting for its
+ * renames to be durable. The snapshot itself is durable by then, so the newest complete one counts,
+ * in whichever of the three directories it is.
  */
 final class GroupFolder {
-    private static final Pattern LOG_FILE = Pattern.compile("log_(?:inprogress_)?(\\d+).*");
-    private static final String OPEN_LOG_FILES = "log_inprogress_*";
-
     private final Path folder;
     private final Path current;
     private final Path snapshots;
+    private final @Nullable SingleFileSnapshotInfo snapshot;
+    private final StoredLog log;
 
-    GroupFolder(Path folder) {
+    /**
+     * Inspects the directory, which need not exist, without changing it.
+     *
+     * @throws IOException if it cannot be read or its log is corrupt
+     */
+    GroupFolder(Path folder) throws IOException {
         this.folder = folder;
         this.current = folder.resolve("current");
         this.snapshots = folder.resolve("sm");
+        this.snapshot = newestSnapshot();
+        this.log =
+                new StoredLog(
+                        list(current, "*"), snapshot == null ? null : snapshot.getTermIndex());
+    }
+
+    private @Nullable SingleFileSnapshotInfo newestSnapshot() throws IOException {
+        SingleFileSnapshotInfo newest =
+                Files.exists(snapshots) ? SnapshotFiles.newest(snapshots) : null;
+        List<Path> others = list(folder, "sm.tmp*");
+        others.addAll(list(folder.resolve("tmp"), "snapshot-*"));
+        for (Path directory : others) {
+            SingleFileSnapshotInfo other = SnapshotFiles.newestIfIntact(directory);
+            if (other != null && (newest == null || other.getIndex() > newest.getIndex())) {
+                newest = other;
+            }
+        }
+        return newest;
+    }
+
+    private static List<Path> list(Path directory, String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        if (Files.exists(directory)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
+                files.forEach(found::add);
+            } catch (DirectoryIteratorException e) {
+                throw e.getCause();
+            }
+        }
+        return found;
+    }
+
+    /** The snapshot that the log continues; null if the log starts at index 0. */
+    @Nullable SingleFileSnapshotInfo snapshot() {
+        return snapshot;
+    }
+
+    StoredLog log() {
+        return log;
     }
 
     /**
-     * False if the group was here once and something of it is gone: its term and vote, its log, or
-     * the snapshot that the log goes on from.
+     * False if a group that once existed here has lost its term and vote, a part of its log, or the
+     * snapshot that the log continues.
      */
     boolean whole() throws IOException {
-        putBackSnapshots();
-        if (!Files.exists(current.resolve("raft-meta"))) {
-            return false;
-        }
-        SingleFileSnapshotInfo snapshot =
-                Files.exists(snapshots) ? SnapshotFiles.newest(snapshots) : null;
-        long applied = snapshot == null ? -1 : snapshot.getIndex();
-        long first = firstLogIndex();
-        return first == Long.MAX_VALUE
-                ? applied >= 0 || !hasAppliedMembers()
-                : first <= applied + 1;
+        return formatted() && log.complete() && !(empty() && hasAppliedMembers());
     }
 
-    /** Ratis has the snapshots away for a moment while it installs one of the leader's. */
-    private void putBackSnapshots() throws IOException {
-        if (Files.exists(snapshots) || !Files.exists(current)) {
-            return;
-        }
-        try (Stream<Path> away = Files.list(folder)) {
-            Optional<Path> last =
-                    away.filter(file -> file.getFileName().toString().startsWith("sm.tmp"))
-                            .max(Comparator.naturalOrder());
-            if (last.isPresent()) {
-                Files.move(last.get(), snapshots);
-            }
-        }
+    private boolean formatted() {
+        return Files.exists(current.resolve("raft-meta"));
     }
 
-    private long firstLogIndex() throws IOException {
-        long first = Long.MAX_VALUE;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(current, "log_*")) {
-            for (Path file : files) {
-                Matcher name = LOG_FILE.matcher(file.getFileName().toString());
-                if (name.matches()) {
-                    first = Math.min(first, Long.parseLong(name.group(1)));
-                }
-            }
-        } catch (DirectoryIteratorException e) {
-            throw e.getCause();
-        }
-        return first;
+    private boolean empty() {
+        return snapshot == null && log.files().isEmpty();
     }
 
     /** Whether an entry of the log named the members, so that there must be a log. */
@@ -97,17 +117,39 @@ final class GroupFolder {
                 && LogEntryProto.parseFrom(Files.readAllBytes(members)).getIndex() >= 0;
     }
 
-    /** Removes what a loss of power left of entries that were being written. */
-    void cutTornEntries() throws IOException {
-        if (!Files.exists(current)) {
+    /**
+     * Completes or undoes whatever a crash interrupted, so that Ratis can open the group.
+     *
+     * @throws IOException if the group is not whole
+     */
+    void repair() throws IOException {
+        if (!formatted() && empty()) {
+            // Its creation was interrupted. Ratis would open it as a group without members.
+            FileUtils.deleteFully(folder);
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(current, OPEN_LOG_FILES)) {
-            for (Path file : files) {
-                TornEntry.cut(file);
-            }
-        } catch (DirectoryIteratorException e) {
-            throw e.getCause();
+        if (!whole()) {
+            throw new IOException(folder + " has lost its log, or a part of it");
         }
+        if (snapshot != null) {
+            install(snapshot.getFile().getPath());
+        }
+        ReceivedConfiguration.recover(current, snapshot == null ? -1 : snapshot.getIndex());
+        log.repair();
+    }
+
+    /** After a kill the snapshot may be in the page cache only, and the log is about to go. */
+    private void install(Path file) throws IOException {
+        Path directory = file.getParent();
+        if (directory != null && !directory.equals(snapshots)) {
+            Fsync.of(file);
+            Fsync.of(directory);
+            if (Files.exists(snapshots)) {
+                Fsync.rename(snapshots, folder.resolve("sm.tmp" + UUID.randomUUID()));
+            }
+            Files.move(directory, snapshots);
+        }
+        Fsync.of(snapshots);
+        Fsync.of(folder);
     }
 }

@@ -182,10 +182,15 @@ final class GroupStateMachine extends BaseStateMachine {
         super.close();
     }
 
-    /** The log is about to be forced to the disk; there is nothing else to force. */
+    /** Ratis is about to fsync the log; a failure here fails the log. */
     @Override
     public CompletableFuture<Void> flush(long index) {
         times.syncing(index);
+        try {
+            SegmentNames.sync(snapshots.logDirectory());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
         return super.flush(index);
     }
 

@@ -140,7 +140,7 @@ public final class RaftNode implements AutoCloseable {
         RaftServer opened = null;
         try {
             for (GroupMember member : members) {
-                groupFolder(folder, member.groupId()).cutTornEntries();
+                groupFolder(folder, member.groupId()).repair();
             }
             boolean joined = PeerIds.hasJoined(id);
             InitialPeers.write(folder, joined ? peers(List.of(id)) : peers(), joined);
@@ -188,7 +188,7 @@ public final class RaftNode implements AutoCloseable {
         return -1;
     }
 
-    private static GroupFolder groupFolder(Path folder, RaftGroupId id) {
+    private static GroupFolder groupFolder(Path folder, RaftGroupId id) throws IOException {
         return new GroupFolder(folder.resolve(id.getUuid().toString()));
     }
 

@@ -47,6 +47,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     private final ReentrantLock changing = new ReentrantLock();
     private @Nullable Path installed;
     private @Nullable Path received;
+    private @Nullable Path log;
 
     /** Whether a snapshot was loaded or written. */
     private volatile boolean known;
@@ -55,16 +56,26 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     public void init(RaftStorage storage) throws IOException {
         installed = storage.getStorageDir().getStateMachineDir().toPath();
         received = storage.getStorageDir().getTmpDir().toPath();
-        // It is away for a moment when Ratis installs a snapshot, which then replaces it.
-        if (Files.exists(installed)) {
-            removeLeftovers(storage.getStorageDir().getRoot().toPath(), "sm.tmp*");
-        }
+        log = storage.getStorageDir().getCurrentDir().toPath();
+        Path group = storage.getStorageDir().getRoot().toPath();
         Files.createDirectories(installed);
+        // Ratis creates a group without any fsync of a directory, and a killed process may have
+        // left names in the page cache only. The group acknowledges nothing before this point.
+        Fsync.of(log);
+        Fsync.of(group);
+        Fsync.parentOf(group);
+        Fsync.parentOf(Objects.requireNonNull(group.toAbsolutePath().getParent()));
+        removeLeftovers(group, "sm.tmp*"); // GroupFolder has moved the newest snapshot to its place
         removeLeftovers(installed, "*.tmp");
         if (Files.exists(received)) {
             removeLeftovers(received, "snapshot-*");
         }
         super.init(storage);
+    }
+
+    /** The directory of the group's log, term, vote and configuration. */
+    Path logDirectory() {
+        return Objects.requireNonNull(log, "not opened");
     }
 
     /** What a transfer that was broken off, or a process that was killed, has begun and left. */
@@ -99,15 +110,16 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             out.force(true);
         }
         MD5Hash digest = MD5Hash.newInstance(md5.digest());
+        Fsync.of(logDirectory()); // raft-meta.conf replaces the configuration entries up to here
         changing.lock();
         try {
             MD5FileUtil.saveMD5File(file, digest);
-            forceFolder(file);
+            Fsync.parentOf(file.toPath());
             Files.move(temporary, file.toPath(), StandardCopyOption.ATOMIC_MOVE);
         } finally {
             changing.unlock();
         }
-        forceFolder(file);
+        Fsync.parentOf(file.toPath());
         remember(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), at));
         return bytes;
     }
@@ -165,6 +177,19 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
             throw e.getCause();
         }
         return newest;
+    }
+
+    /**
+     * The newest snapshot in a directory that Ratis was filling or deleting; null unless it matches
+     * its checksum.
+     */
+    static @Nullable SingleFileSnapshotInfo newestIfIntact(Path folder) throws IOException {
+        SingleFileSnapshotInfo newest = newest(folder);
+        return newest != null
+                        && digest(contents(newest.getFile().getPath()))
+                                .equals(newest.getFile().getFileDigest())
+                ? newest
+                : null;
     }
 
     private static boolean isBetter(SingleFileSnapshotInfo a, SingleFileSnapshotInfo b) {
@@ -232,33 +257,21 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         if (Files.exists(folder)) {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.toList()) {
-                    force(file);
+                    Fsync.of(file);
                 }
             }
+            Fsync.parentOf(folder);
         }
     }
 
     /** Makes it durable that the received snapshot is in its place. */
     void forceInstalled() throws IOException {
-        forceFolder(Objects.requireNonNull(installed, "not opened").toFile());
+        Fsync.parentOf(Objects.requireNonNull(installed, "not opened"));
     }
 
     private static MD5Hash digest(ByteBuffer snapshot) {
         MessageDigest md5 = MD5FileUtil.newMD5();
         md5.update(snapshot);
         return MD5Hash.newInstance(md5.digest());
-    }
-
-    private static void forceFolder(File file) throws IOException {
-        Path folder = file.toPath().toAbsolutePath().getParent();
-        if (folder != null) {
-            force(folder);
-        }
-    }
-
-    private static void force(Path fileOrFolder) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrFolder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

@@ -9,22 +9,16 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.SizeInBytes;
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -34,13 +28,8 @@ import java.util.function.Consumer;
  * begins with a state that is given. The caller's thread.
  */
 public final class StoredGroup {
-    /** More than an entry has. */
-    private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf("4MB");
-
     /** Where the log of a new group begins: behind the state that it was given. */
     private static final TermIndex BEGIN = TermIndex.valueOf(1, 1);
-
-    private static final String OPEN_LOG_FILE = "log_inprogress_";
 
     private final int group;
     private final Path storage;
@@ -63,113 +52,37 @@ public final class StoredGroup {
      * @throws IOException if a file can not be read, is damaged, or is missing
      */
     public void read(Consumer<GroupState> snapshot, Consumer<Batch> entries) throws IOException {
-        if (!new GroupFolder(folder).whole()) {
+        GroupFolder stored = new GroupFolder(folder);
+        if (!stored.whole()) {
             throw new IOException("group " + group + " has lost its log, or a part of it");
         }
-        SingleFileSnapshotInfo newest = newestSnapshot();
-        SnapshotFiles.Loaded loaded = newest == null ? null : SnapshotFiles.read(newest);
-        snapshot.accept(loaded == null ? GroupState.empty(group) : loaded.state());
-        Position position = new Position(loaded == null ? -1 : loaded.at().getIndex(), entries);
-        for (LogSegmentPath segment : segments()) {
-            read(segment, position);
-        }
+        SingleFileSnapshotInfo newest = stored.snapshot();
+        snapshot.accept(
+                newest == null ? GroupState.empty(group) : SnapshotFiles.read(newest).state());
+        stored.log()
+                .read(
+                        entry -> {
+                            if (entry.hasStateMachineLogEntry()) {
+                                entries.accept(batch(entry));
+                            }
+                        });
     }
 
-    /** How far the log was read. */
-    private final class Position implements Consumer<LogEntryProto> {
-        private final Consumer<Batch> entries;
-        private long last;
-
-        Position(long last, Consumer<Batch> entries) {
-            this.last = last;
-            this.entries = entries;
-        }
-
-        @Override
-        public void accept(LogEntryProto entry) {
-            if (entry.getIndex() <= last) {
-                return;
-            }
-            if (entry.getIndex() != last + 1) {
-                throw new IllegalStateException(
-                        "the log of group " + group + " lacks the entries behind " + last);
-            }
-            last = entry.getIndex();
-            if (entry.hasStateMachineLogEntry()) {
-                entries.accept(
-                        BatchCodec.decode(
-                                entry.getStateMachineLogEntry()
-                                        .getLogData()
-                                        .asReadOnlyByteBuffer()));
-            }
-        }
-    }
-
-    private static void read(LogSegmentPath segment, Consumer<LogEntryProto> entries)
-            throws IOException {
-        Path file = segment.getPath();
-        boolean open = name(file).startsWith(OPEN_LOG_FILE);
-        Path read = open ? withoutTornEntries(file) : file;
-        try {
-            LogSegment.readSegmentFile(
-                    read.toFile(),
-                    segment.getStartEnd(),
-                    ENTRY_MAX,
-                    CorruptionPolicy.EXCEPTION,
-                    null,
-                    entries);
-        } finally {
-            if (open) {
-                Files.delete(read);
-            }
-        }
-    }
-
-    /** A copy: what is read stays as it was. */
-    private static Path withoutTornEntries(Path log) throws IOException {
-        Path copy = Files.createTempFile("nextval-log-", ".tmp"); // for its owner only
-        Files.write(copy, Files.readAllBytes(log));
-        TornEntry.cut(copy);
-        return copy;
-    }
-
-    private List<LogSegmentPath> segments() throws IOException {
-        List<LogSegmentPath> segments = new ArrayList<>();
-        for (Path file : logFiles()) {
-            LogSegmentPath segment =
-                    Files.size(file) == 0 ? null : LogSegmentPath.matchLogSegment(file);
-            if (segment != null) {
-                segments.add(segment);
-            }
-        }
-        segments.sort(Comparator.comparing(LogSegmentPath::getStartEnd));
-        return segments;
-    }
-
-    private List<Path> logFiles() throws IOException {
-        List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(folder.resolve("current"), "log_*")) {
-            files.forEach(found::add);
-        } catch (DirectoryIteratorException e) {
-            throw e.getCause();
-        }
-        return found;
-    }
-
-    private static String name(Path file) {
-        return String.valueOf(file.getFileName());
+    private static Batch batch(LogEntryProto entry) {
+        return BatchCodec.decode(
+                entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
     }
 
     /** Whether there are entries behind the snapshot; a node that was sent one may have none. */
     public boolean hasLog() throws IOException {
-        return !logFiles().isEmpty();
+        return !new GroupFolder(folder).log().files().isEmpty();
     }
 
     /** When the log was written last, or the snapshot if there is no log, by the files. */
     public FileTime lastWritten() throws IOException {
-        List<Path> files = logFiles();
-        SingleFileSnapshotInfo snapshot = files.isEmpty() ? newestSnapshot() : null;
+        GroupFolder stored = new GroupFolder(folder);
+        List<Path> files = new ArrayList<>(stored.log().files());
+        SingleFileSnapshotInfo snapshot = files.isEmpty() ? stored.snapshot() : null;
         if (snapshot != null) {
             files.add(snapshot.getFile().getPath());
         }
@@ -179,11 +92,6 @@ public final class StoredGroup {
             last = written.compareTo(last) > 0 ? written : last;
         }
         return last;
-    }
-
-    private @Nullable SingleFileSnapshotInfo newestSnapshot() throws IOException {
-        Path snapshots = folder.resolve("sm");
-        return Files.isDirectory(snapshots) ? SnapshotFiles.newest(snapshots) : null;
     }
 
     /**

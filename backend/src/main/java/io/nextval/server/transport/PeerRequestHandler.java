@@ -192,7 +192,7 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
         }
         InstallSnapshotReplyProto reply;
         synchronized (entries) { // Ratis writes some of it outside of its own lock
-            reply = server.installSnapshot(request);
+            reply = ReceivedConfiguration.install(server.getDivision(group), request);
         }
         if (reply.getResult() == InstallSnapshotResult.SUCCESS
                 && request.getSnapshotChunk().getDone()) {
