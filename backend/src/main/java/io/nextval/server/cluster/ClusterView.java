@@ -134,6 +134,20 @@ public final class ClusterView {
         return readiness.missing();
     }
 
+    /**
+     * Why a load balancer should not send clients here, empty if it should: this node has not
+     * caught up since it started, or no group answers it. Known within a second, and never a
+     * failure.
+     */
+    public CompletableFuture<String> notReady() {
+        return readiness.notReady();
+    }
+
+    /** As {@link #missing} until every group has answered once, then as {@link #notReady}. */
+    public CompletableFuture<String> notStarted() {
+        return readiness.notStarted();
+    }
+
     /** The topology as clients are told it. */
     public Topology topology() {
         List<NodeInfo> nodes = new ArrayList<>();

@@ -23,14 +23,25 @@ final class GroupPulse {
     private final GroupMember member;
     private @Nullable CompletableFuture<Boolean> latest;
     private long answeredNanos;
+    private volatile boolean caughtUp;
 
     GroupPulse(GroupMember member) {
         this.member = member;
     }
 
+    /** Whether the group has answered at least once since this node started. */
+    boolean hasCaughtUp() {
+        return caughtUp;
+    }
+
+    /** Whether this node has heard from a leader of the group lately. */
+    boolean hasLeader() {
+        return !member.leader().isEmpty();
+    }
+
     /** What is missing, empty if the group serves; known soon, and never a failure. */
     CompletableFuture<String> missing() {
-        if (member.leader().isEmpty()) {
+        if (!hasLeader()) {
             return CompletableFuture.completedFuture(name() + " has no leader");
         } else if (!member.hasAppliedTerm()) {
             return CompletableFuture.completedFuture(name() + " is not up to date here");
@@ -49,7 +60,8 @@ final class GroupPulse {
             return known;
         }
         CompletableFuture<Boolean> asked =
-                member.read(GroupPulse::hasSlots).whenComplete((slots, failure) -> answered());
+                member.read(GroupPulse::hasSlots)
+                        .whenComplete((slots, failure) -> answered(failure == null && slots));
         latest = asked;
         return asked;
     }
@@ -60,7 +72,10 @@ final class GroupPulse {
                 && System.nanoTime() - answeredNanos < FRESH_NANOS;
     }
 
-    private synchronized void answered() {
+    private synchronized void answered(boolean serves) {
+        if (serves) {
+            caughtUp = true;
+        }
         answeredNanos = System.nanoTime();
     }
 

@@ -44,7 +44,7 @@ public final class HttpPort implements AutoCloseable {
 
     private final EventLoopGroup loop = EventLoops.of("http", 1);
     private final HttpConnections connections = new HttpConnections();
-    private final Map<String, HttpResource> forEverybody;
+    private final Map<String, HttpResource> forEverybody = new ConcurrentHashMap<>();
     private final Map<String, HttpResource> shown = new ConcurrentHashMap<>();
     private final Channel server;
     private final HostPort address;
@@ -64,12 +64,8 @@ public final class HttpPort implements AutoCloseable {
             Authenticator authenticator,
             ServerTls tls,
             Supplier<CompletableFuture<String>> missing) {
-        forEverybody =
-                Map.of(
-                        "/health/live",
-                        question -> HttpAnswer.text(200, "live").now(),
-                        "/health/ready",
-                        question -> missing.get().thenApply(HttpPort::readiness));
+        forEverybody.put("/health/live", question -> HttpAnswer.text(200, "live").now());
+        check("/health/ready", missing);
         InetSocketAddress wanted = http.toSocketAddress();
         boolean loopback = !wanted.isUnresolved() && wanted.getAddress().isLoopbackAddress();
         door = new HttpDoor(loopback, security, authenticator);
@@ -101,6 +97,15 @@ public final class HttpPort implements AutoCloseable {
         }
         server = bound.channel();
         address = http.withPort(((InetSocketAddress) server.localAddress()).getPort());
+    }
+
+    /**
+     * Adds a health check that needs no login: 200 if there is no problem, else 503 with it.
+     *
+     * @param problem asked on the event loop, and must answer within a second
+     */
+    public void check(String path, Supplier<CompletableFuture<String>> problem) {
+        forEverybody.put(path, question -> problem.get().thenApply(HttpPort::readiness));
     }
 
     private static HttpAnswer readiness(String lacking) {

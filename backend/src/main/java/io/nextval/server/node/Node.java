@@ -44,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One running node. {@link #start} returns once it listens and takes part in its groups; {@link
@@ -124,7 +125,8 @@ public final class Node implements AutoCloseable {
                                 config.security(),
                                 authenticator,
                                 tls,
-                                this::missing));
+                                () -> problem(ClusterView::notReady)));
+        http.check("/health/started", () -> problem(ClusterView::notStarted));
         httpAddress = http.address();
         Page.showFiles(http);
         ClientListener listener =
@@ -247,8 +249,9 @@ public final class Node implements AutoCloseable {
         return address;
     }
 
-    /** What this node lacks to serve numbers to clients, empty if nothing. */
-    private CompletableFuture<String> missing() {
+    /** Why this node cannot serve at all, or else what the check of its groups finds. */
+    private CompletableFuture<String> problem(
+            Function<ClusterView, CompletableFuture<String>> check) {
         ClusterView joined = view;
         if (closing.get()) {
             return CompletableFuture.completedFuture("this node is stopping");
@@ -257,18 +260,18 @@ public final class Node implements AutoCloseable {
         } else if (needsUsers() && accounts.known().isEmpty()) {
             return CompletableFuture.completedFuture("there is no user yet who could log in");
         }
-        return joined.missing();
+        return check.apply(joined);
     }
 
     private boolean ready() throws InterruptedException {
         try {
-            return missing().get().isEmpty();
+            return problem(ClusterView::missing).get().isEmpty();
         } catch (ExecutionException e) {
             throw new IllegalStateException("readiness is never a failure", e);
         }
     }
 
-    /** Waits until clients can draw numbers here; false if not within the time or if stopped. */
+    /** Waits until every group serves clients here; false after the limit or if stopped. */
     public boolean awaitReady(Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (!ready()) {

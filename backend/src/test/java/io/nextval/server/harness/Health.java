@@ -7,13 +7,18 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** What a node answered to {@code /health/ready}, and how long it took. */
+/** What a node answered to a health check, and how long it took. */
 public record Health(int status, String text, Duration taken) {
     private static final int ANSWER_MILLIS_MAX = 10_000;
 
     /** Asks a node that runs. */
     public static Health of(NodeProcess node) {
         return at(URI.create("http://127.0.0.1:" + node.address().httpPort() + "/health/ready"));
+    }
+
+    /** Asks a node that runs whether every group has answered it since its start. */
+    public static Health started(NodeProcess node) {
+        return at(URI.create("http://127.0.0.1:" + node.address().httpPort() + "/health/started"));
     }
 
     /** Asks whoever is there; fails with an {@link UncheckedIOException} if nobody is. */
