@@ -27,10 +27,21 @@ public final class HistoryChecker {
 
     /** Checks everything. */
     public static Report check(History history) {
-        return new HistoryChecker(history).run();
+        return check(history, SILENCE_MAX, List.of());
     }
 
-    private Report run() {
+    /**
+     * Checks everything, with a tighter liveness bound.
+     *
+     * @param observed violations that no history shows, such as replicas that differ
+     */
+    public static Report check(History history, Duration silenceMax, List<Violation> observed) {
+        HistoryChecker checker = new HistoryChecker(history);
+        observed.forEach(violation -> checker.findings.add(violation.kind(), violation.text()));
+        return checker.run(silenceMax);
+    }
+
+    private Report run(Duration silenceMax) {
         for (SequenceRule rule : history.rules()) {
             sequences
                     .computeIfAbsent(rule.sequence(), name -> new HashMap<>())
@@ -38,11 +49,14 @@ public final class HistoryChecker {
         }
         new Tickets(findings).fold(history.operations()).forEach(this::sort);
         sequences.forEach(this::checkSequence);
-        LivenessCheck liveness =
-                new LivenessCheck(history.operations(), SILENCE_MAX.toNanos(), findings);
-        history.healthy().forEach(liveness::run);
+        Duration silence = LivenessCheck.run(history, silenceMax, findings);
         return new Report(
-                history.seed(), outcomes(), findings.counts(), findings.kept(), history.faults());
+                history.seed(),
+                outcomes(),
+                findings.counts(),
+                findings.kept(),
+                history.faults(),
+                silence);
     }
 
     private void sort(Operation operation) {

@@ -209,6 +209,38 @@ class HistoryCheckerTest {
     }
 
     @Test
+    void convictsOneSilentSequenceThoughAnotherIsAnswered() {
+        long second = Duration.ofSeconds(1).toNanos();
+        List<Operation> operations = new ArrayList<>(List.of(call(0, 12 * second, 1)));
+        for (int i = 1; i < 20; i++) {
+            operations.add(
+                    new Operation(
+                            "other",
+                            "bills",
+                            0,
+                            null,
+                            i * second,
+                            i * second + 1,
+                            Range.of(i),
+                            Outcome.DEFINITE));
+        }
+        History history =
+                new History(
+                        1,
+                        List.of(ORDERS, SequenceRule.ascending("bills")),
+                        operations,
+                        List.of(),
+                        List.of(new HealthySpan(second, 30 * second)));
+
+        Report tight = HistoryChecker.check(history, Duration.ofSeconds(10), List.of());
+        Report loose = HistoryChecker.check(history, Duration.ofSeconds(11), List.of());
+
+        assertThat(tight.counts()).containsOnlyKeys(Violation.Kind.LIVENESS);
+        assertThat(loose.counts()).isEmpty();
+        assertThat(loose.longestSilence()).isEqualTo(Duration.ofSeconds(11));
+    }
+
+    @Test
     void excusesSilenceWithoutAMajorityOrWithoutCallers() {
         long second = Duration.ofSeconds(1).toNanos();
         History history =

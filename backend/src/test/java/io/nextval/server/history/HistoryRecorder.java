@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -22,6 +23,7 @@ public final class HistoryRecorder {
     private final ConcurrentLinkedQueue<List<Operation>> buffers = new ConcurrentLinkedQueue<>();
     private final ThreadLocal<List<Operation>> buffer = ThreadLocal.withInitial(this::newBuffer);
     private final LongAdder answers = new LongAdder();
+    private final Map<String, Long> latestAnswered = new ConcurrentHashMap<>();
 
     public HistoryRecorder(long seed, List<SequenceRule> rules) {
         this.seed = seed;
@@ -60,6 +62,11 @@ public final class HistoryRecorder {
         return answers.sum();
     }
 
+    /** Whether a request to the sequence that was invoked after this nanoTime has its values. */
+    public boolean answeredSince(String sequence, long nanos) {
+        return latestAnswered.getOrDefault(sequence, Long.MIN_VALUE) > nanos;
+    }
+
     /** What was recorded until now. */
     public synchronized History history() {
         List<Operation> operations = new ArrayList<>();
@@ -95,6 +102,7 @@ public final class HistoryRecorder {
         public void granted(Range values) {
             finish(values, Outcome.DEFINITE);
             answers.increment();
+            latestAnswered.merge(sequence, invokeNanos, Math::max);
         }
 
         /** No answer will be waited for any more. */

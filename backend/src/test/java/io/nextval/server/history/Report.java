@@ -1,15 +1,21 @@
 package io.nextval.server.history;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The checker's verdict and its grounds. {@link #toString} is for a person. */
+/**
+ * The checker's verdict and its grounds. {@link #toString} is for a person.
+ *
+ * @param longestSilence of any one sequence while a quorum was healthy and a caller waited
+ */
 public record Report(
         long seed,
         Map<Outcome, Long> outcomes,
         Map<Violation.Kind, Long> counts,
         List<Violation> violations,
-        List<Fault> faults) {
+        List<Fault> faults,
+        Duration longestSilence) {
     public Report {
         outcomes = Map.copyOf(outcomes);
         counts = Map.copyOf(counts);

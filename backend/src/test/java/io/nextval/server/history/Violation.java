@@ -20,7 +20,13 @@ public record Violation(Kind kind, String text, List<Operation> operations) {
         STRAY,
         /** Two tries of one ticket got different answers. */
         EXACTLY_ONCE,
-        /** Nobody was answered for too long although a majority was healthy. */
-        LIVENESS
+        /** A sequence was silent for too long although a quorum was healthy. */
+        LIVENESS,
+        /** A client got an error, or an answer that its workload rules out. */
+        WRONG_ANSWER,
+        /** Replicas of a group hold different states. */
+        DIVERGED,
+        /** A node ended without a cause, or the cluster did not recover after a fault. */
+        NO_RECOVERY
     }
 }
