@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** One thread's connection and its calls. */
-final class Caller implements AutoCloseable {
+final class Caller implements Workload.Client {
     /** Definite answers that say no: the sequence is exhausted, or does not exist. */
     private static final Set<String> DEFINITE_NO = Set.of("2200H", "42P01");
 
@@ -45,7 +45,8 @@ final class Caller implements AutoCloseable {
     }
 
     /** One call and a short pause, so that calls overlap in many ways. */
-    void call() {
+    @Override
+    public void call() {
         String sequence = sequences.get(random.nextInt(sequences.size()));
         int rows = random.nextInt(10) == 0 ? 2 + random.nextInt(ROWS_MAX - 1) : 1;
         try {
@@ -66,7 +67,7 @@ final class Caller implements AutoCloseable {
         Range values;
         try (PreparedStatement statement = open.prepareStatement(sql);
                 ResultSet result = statement.executeQuery()) {
-            values = read(result, rows);
+            values = Sql.range(result, rows);
         } catch (SQLException e) {
             exceptions.add(sequence + ": " + e.getSQLState() + " " + e.getMessage());
             if (DEFINITE_NO.contains(String.valueOf(e.getSQLState()))) {
@@ -77,28 +78,6 @@ final class Caller implements AutoCloseable {
             return;
         }
         call.granted(values);
-    }
-
-    private static Range read(ResultSet result, int rows) throws SQLException {
-        long first = 0;
-        long increment = 1;
-        for (int i = 0; i < rows; i++) {
-            if (!result.next()) {
-                throw new SQLException("only " + i + " of " + rows + " rows");
-            }
-            long value = result.getLong(1);
-            if (i == 0) {
-                first = value;
-            } else if (i == 1) {
-                increment = value - first;
-            } else if (value != first + i * increment) {
-                throw new SQLException("rows of one call are not consecutive: " + value);
-            }
-        }
-        if (result.next()) {
-            throw new SQLException("more than " + rows + " rows");
-        }
-        return new Range(first, rows, increment);
     }
 
     private Connection connection() throws SQLException {

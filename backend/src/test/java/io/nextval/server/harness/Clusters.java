@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -36,8 +37,18 @@ public final class Clusters implements AfterEachCallback {
 
     /** A cluster with nodes n1, n2, … of which none was started yet. */
     public TestCluster prepare(int size, String... settings) {
+        Path folder = newFolder();
+        List<NodeAddress> addresses =
+                IntStream.rangeClosed(1, size)
+                        .mapToObj(i -> NodeAddress.create("n" + i, folder))
+                        .toList();
+        return prepare(addresses, folder, settings);
+    }
+
+    /** A cluster of these nodes, which write their output into {@code folder} once started. */
+    public TestCluster prepare(List<NodeAddress> addresses, Path folder, String... settings) {
         TestCluster cluster =
-                new TestCluster(Distribution.find(), size, newFolder(), List.of(settings));
+                new TestCluster(Distribution.find(), addresses, folder, List.of(settings));
         clusters.add(cluster);
         return cluster;
     }

@@ -89,17 +89,26 @@ public final class FaultyMachine {
     }
 
     /** Builds the resource {@code name.c} of this package as a shared library, once. */
-    public static synchronized Path compile(String name, Path scratch) throws IOException {
-        Path library = scratch.resolve(name + ".so");
-        if (!Files.exists(library)) {
-            Path source = scratch.resolve(name + ".c");
+    public static Path compile(String name, Path scratch) throws IOException {
+        return compile(name, scratch.resolve(name + ".so"), List.of("-shared", "-fPIC", "-ldl"));
+    }
+
+    /** The same as a program. */
+    static Path compileProgram(String name, Path scratch) throws IOException {
+        return compile(name, scratch.resolve(name), List.of());
+    }
+
+    private static synchronized Path compile(String name, Path output, List<String> options)
+            throws IOException {
+        if (!Files.exists(output)) {
+            Path source = output.resolveSibling(name + ".c");
             try (InputStream text = FaultyMachine.class.getResourceAsStream(name + ".c")) {
                 Files.write(source, Objects.requireNonNull(text, name).readAllBytes());
             }
-            TestAuthority.run(
-                    List.of("cc", "-shared", "-fPIC", "-o", "" + library, "" + source, "-ldl"));
+            Stream<String> command = Stream.of("cc", "-o", output.toString(), source.toString());
+            TestAuthority.run(Stream.concat(command, options.stream()).toList());
         }
-        return library;
+        return output;
     }
 
     public void disk(Disk state) {

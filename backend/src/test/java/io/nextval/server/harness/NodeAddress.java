@@ -5,8 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A node's name, data folder and loopback ports. */
-public record NodeAddress(String id, Path data, int clientPort, int raftPort, int httpPort) {
+/** A node's name, data directory, loopback ports, and the host name that its peers use. */
+public record NodeAddress(
+        String id, Path data, int clientPort, int raftPort, int httpPort, String raftHost) {
+    /** A node that its peers reach directly. */
+    public NodeAddress(String id, Path data, int clientPort, int raftPort, int httpPort) {
+        this(id, data, clientPort, raftPort, httpPort, "127.0.0.1");
+    }
+
     /** A node with ports that are free now and data in {@code folder/id}. */
     public static NodeAddress create(String id, Path folder) {
         List<Integer> ports = FreePorts.next(3);
@@ -20,17 +26,22 @@ public record NodeAddress(String id, Path data, int clientPort, int raftPort, in
 
     /** {@code host:port} of the Raft port. */
     public String raft() {
-        return "127.0.0.1:" + raftPort;
+        return raftHost + ":" + raftPort;
     }
 
     /** The same node on another folder. */
     public NodeAddress withData(Path other) {
-        return new NodeAddress(id, other, clientPort, raftPort, httpPort);
+        return new NodeAddress(id, other, clientPort, raftPort, httpPort, raftHost);
     }
 
     /** The same node with another port for its peers. */
     public NodeAddress withRaftPort(int other) {
-        return new NodeAddress(id, data, clientPort, other, httpPort);
+        return new NodeAddress(id, data, clientPort, other, httpPort, raftHost);
+    }
+
+    /** The same node with another host name for its peers. */
+    public NodeAddress withRaftHost(String other) {
+        return new NodeAddress(id, data, clientPort, raftPort, httpPort, other);
     }
 
     /** Arguments of the launcher for this node alone. */

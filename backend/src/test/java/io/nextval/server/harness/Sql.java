@@ -1,5 +1,7 @@
 package io.nextval.server.harness;
 
+import io.nextval.server.history.Range;
+
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -38,5 +40,28 @@ public final class Sql {
             }
             return result.getLong(1);
         }
+    }
+
+    /** The values of a multi-row draw, which must be exactly {@code rows} consecutive ones. */
+    public static Range range(ResultSet result, int rows) throws SQLException {
+        long first = 0;
+        long increment = 1;
+        for (int i = 0; i < rows; i++) {
+            if (!result.next()) {
+                throw new SQLException("only " + i + " of " + rows + " rows");
+            }
+            long value = result.getLong(1);
+            if (i == 0) {
+                first = value;
+            } else if (i == 1) {
+                increment = value - first;
+            } else if (value != first + i * increment) {
+                throw new SQLException("rows of one call are not consecutive: " + value);
+            }
+        }
+        if (result.next()) {
+            throw new SQLException("more than " + rows + " rows");
+        }
+        return new Range(first, rows, increment);
     }
 }

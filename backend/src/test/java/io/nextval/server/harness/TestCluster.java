@@ -43,15 +43,15 @@ public final class TestCluster implements AutoCloseable {
     private final List<String> options;
 
     /** With system properties {@code -Dkey=value} and options {@code --key=value} of each node. */
-    TestCluster(Distribution distribution, int size, Path folder, List<String> settings) {
+    TestCluster(
+            Distribution distribution,
+            List<NodeAddress> addresses,
+            Path folder,
+            List<String> settings) {
         this.distribution = distribution;
         this.folder = folder;
         this.properties = settings.stream().filter(s -> !s.startsWith("--")).toList();
         this.options = settings.stream().filter(s -> s.startsWith("--")).toList();
-        List<NodeAddress> addresses = new ArrayList<>();
-        for (int i = 1; i <= size; i++) {
-            addresses.add(NodeAddress.create("n" + i, folder));
-        }
         for (NodeAddress address : addresses) {
             nodes.add(new NodeProcess(address, first(distribution, address, addresses), folder));
         }
@@ -79,6 +79,14 @@ public final class TestCluster implements AutoCloseable {
      * @param address of a node that is not there any more, or of a new one
      */
     public NodeProcess join(NodeAddress address) {
+        NodeProcess node = prepareJoin(address);
+        node.start();
+        awaitAnswering(node);
+        return node;
+    }
+
+    /** As {@link #join}, but the caller starts the node. */
+    public NodeProcess prepareJoin(NodeAddress address) {
         nodes.removeIf(node -> node.id().equals(address.id()));
         String others =
                 nodes.stream()
@@ -92,8 +100,6 @@ public final class TestCluster implements AutoCloseable {
                 new NodeProcess(address, distribution.command(properties, arguments), folder);
         nodes.add(node);
         nodes.sort(Comparator.comparing(NodeProcess::id));
-        node.start();
-        awaitAnswering(node);
         return node;
     }
 

@@ -14,10 +14,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
- * Threads that draw numbers over JDBC until they are told to stop, and record what they see. Every
- * tenth call or so asks for several rows.
+ * Threads that make calls until they are told to stop, and record what they see. Unless the test
+ * supplies its own {@link Client}s, they draw numbers over JDBC, and about every tenth call asks
+ * for several rows.
  */
 public final class Workload implements AutoCloseable {
     private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(90);
@@ -52,11 +54,24 @@ public final class Workload implements AutoCloseable {
         this.recorder = recorder;
         for (int i = 1; i <= size; i++) {
             Caller caller = new Caller(connector, sequences, seed + i, recorder, exceptions);
-            Thread thread = new Thread(() -> run(caller), name + "-" + i);
-            thread.setDaemon(true);
-            threads.add(thread);
-            thread.start();
+            start(name + "-" + i, caller, () -> PAUSE_NANOS);
         }
+    }
+
+    /** Starts one thread for each client, which pauses between its calls. */
+    public Workload(
+            String name, List<Client> clients, LongSupplier pauseNanos, HistoryRecorder recorder) {
+        this.recorder = recorder;
+        for (int i = 0; i < clients.size(); i++) {
+            start(name + "-" + (i + 1), clients.get(i), pauseNanos);
+        }
+    }
+
+    private void start(String name, Client client, LongSupplier pauseNanos) {
+        Thread thread = new Thread(() -> run(client, pauseNanos), name);
+        thread.setDaemon(true);
+        threads.add(thread);
+        thread.start();
     }
 
     /** Waits until {@code more} further calls were answered, by any workload of the recorder. */
@@ -103,12 +118,29 @@ public final class Workload implements AutoCloseable {
         Connection open() throws SQLException;
     }
 
-    private void run(Caller caller) {
-        try (caller) {
+    /** What one thread does. A call that throws is listed in {@link #exceptions}. */
+    @FunctionalInterface
+    public interface Client extends AutoCloseable {
+        void call() throws Exception;
+
+        @Override
+        default void close() {}
+    }
+
+    private void run(Client client, LongSupplier pauseNanos) {
+        try (client) {
             while (!stopped) {
-                caller.call();
-                LockSupport.parkNanos(PAUSE_NANOS);
+                try {
+                    client.call();
+                } catch (Exception | AssertionError e) {
+                    exceptions.add(Thread.currentThread().getName() + ": " + describe(e));
+                }
+                LockSupport.parkNanos(pauseNanos.getAsLong());
             }
         }
+    }
+
+    private static String describe(Throwable e) {
+        return e instanceof SQLException sql ? sql.getSQLState() + " " + e : e.toString();
     }
 }
