@@ -717,6 +717,36 @@
       </properties>
     </profile>
     <profile>
+      <!-- The random fault harness (XSoak) instead of tests: -Dfaults.minutes=5 -Dfaults.seed=1.
+           docs/testing.md has all options. -->
+      <id>faults</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <skipTests>true</skipTests>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <includes combine.self="override">
+                  <include>**/*Soak.java</include>
+                </includes>
+                <failIfNoTests>false</failIfNoTests>
+                <redirectTestOutputToFile>false</redirectTestOutputToFile>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+
+    <profile>
       <!-- Fuzzing (XFuzzTest with @FuzzTest) instead of tests: -Dfuzz.seconds=60 for each, in a JVM
            of its own, since Jazzer fuzzes one target in a JVM. docs/security.md tells more. -->
       <id>fuzz</id>

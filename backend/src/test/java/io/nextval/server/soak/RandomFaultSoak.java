@@ -1,0 +1,101 @@
+package io.nextval.server.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.harness.Clusters;
+import io.nextval.server.history.Report;
+import io.nextval.server.soak.faults.FaultKind;
+import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.server.soak.testbed.Testbed;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** Clusters of 3, 5 and 1 nodes keep every guarantee under a seeded random schedule of faults. */
+class RandomFaultSoak {
+    /** A longer run has more rounds, each with a new cluster. */
+    private static final Duration CYCLE_MAX = Duration.ofMinutes(15);
+
+    @RegisterExtension final Clusters clusters = new Clusters();
+
+    /** Every wait of the harness has a limit of its own; the run's length is the user's choice. */
+    @Test
+    void theGuaranteesHold() throws IOException, SQLException {
+        long seed = Long.getLong("faults.seed", new SecureRandom().nextInt(Integer.MAX_VALUE));
+        Duration time =
+                Duration.ofSeconds(
+                        (long)
+                                (60
+                                        * Double.parseDouble(
+                                                System.getProperty("faults.minutes", "5"))));
+        System.out.println("random faults: repeat with -Dfaults.seed=" + seed);
+        Equipment equipment = Equipment.detect(clusters.newFolder());
+
+        SoakReport report = new SoakReport(seed, equipment, run(seed, time, equipment));
+
+        Path page =
+                Files.createDirectories(Path.of("target", "faults"))
+                        .resolve("seed-" + seed + ".html");
+        Files.writeString(page, ReportPage.of(report));
+        System.out.println(report + "report: " + page.toAbsolutePath());
+        assertThat(report.verdict()).as(report.headline()).isEqualTo(Report.Verdict.HELD);
+    }
+
+    private List<Round> run(long seed, Duration time, Equipment equipment) throws SQLException {
+        Deck deck =
+                new Deck(
+                        kinds().stream().filter(kind -> equipment.includes(kind.needs())).toList());
+        List<Integer> sizes =
+                setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
+        long cycles = 1 + time.minusNanos(1).dividedBy(CYCLE_MAX);
+        int shares = sizes.stream().mapToInt(RandomFaultSoak::share).sum();
+        Random seeds = new Random(new SplittableRandom(seed).nextLong());
+        List<Round> rounds = new ArrayList<>();
+        for (int i = 0; i < cycles * sizes.size(); i++) {
+            int size = sizes.get(i % sizes.size());
+            Duration part = time.multipliedBy(share(size)).dividedBy(shares * cycles);
+            try (Testbed bed = new Testbed(clusters, size, equipment)) {
+                System.out.println("cluster of " + size + " in " + bed.directory());
+                rounds.add(Round.run(bed, deck, part, seed, new Random(seeds.nextLong())));
+            }
+            if (rounds.get(i).report().verdict() != Report.Verdict.HELD) {
+                break;
+            }
+        }
+        return rounds;
+    }
+
+    /** Few faults apply to a single node. */
+    private static int share(int size) {
+        return size == 1 ? 1 : 4;
+    }
+
+    private static List<FaultKind> kinds() {
+        List<String> names = setting("faults.kinds", "");
+        return names.isEmpty()
+                ? List.of(FaultKind.values())
+                : names.stream()
+                        .map(name -> FaultKind.valueOf(name.toUpperCase(Locale.ROOT)))
+                        .toList();
+    }
+
+    private static List<String> setting(String name, String otherwise) {
+        return Stream.of(System.getProperty(name, otherwise).split(",", -1))
+                .map(String::strip)
+                .filter(item -> !item.isEmpty())
+                .toList();
+    }
+}

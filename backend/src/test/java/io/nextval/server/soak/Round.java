@@ -1,0 +1,117 @@
+package io.nextval.server.soak;
+
+import io.nextval.server.harness.Workload;
+import io.nextval.server.history.HealthySpan;
+import io.nextval.server.history.History;
+import io.nextval.server.history.HistoryChecker;
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.history.Operation;
+import io.nextval.server.history.Outcome;
+import io.nextval.server.history.Report;
+import io.nextval.server.history.SequenceRule;
+import io.nextval.server.history.Violation;
+import io.nextval.server.soak.testbed.ReplicaStates;
+import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.server.soak.workloads.Load;
+import io.nextval.server.soak.workloads.Session;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One cluster's life under all workloads and a schedule of faults, and what came of it.
+ *
+ * @param size of the cluster at its start
+ * @param answersPerSecond from the first second of the round on
+ */
+record Round(
+        int size,
+        long beginNanos,
+        List<Integer> answersPerSecond,
+        List<HealthySpan> healthy,
+        List<Schedule.Event> events,
+        Report report) {
+
+    /** Injects faults until the time is over; stops early if the cluster does not recover. */
+    static Round run(Testbed bed, Deck deck, Duration time, long seed, Random seeds)
+            throws SQLException {
+        bed.start();
+        int size = bed.quorum().size();
+        List<Load> loads = Load.all();
+        List<SequenceRule> rules = new ArrayList<>();
+        List<String> busy = new ArrayList<>();
+        for (Load load : loads) {
+            List<SequenceRule> created = load.create(bed);
+            rules.addAll(created);
+            if (load.keepsItsSequencesBusy()) {
+                created.forEach(rule -> busy.add(rule.sequence()));
+            }
+        }
+        HistoryRecorder recorder = new HistoryRecorder(seed, rules);
+        Schedule schedule = new Schedule(bed, deck, recorder, busy);
+        List<Workload.Client> clients = new ArrayList<>();
+        loads.forEach(load -> clients.addAll(load.clients(bed, recorder, seeds)));
+        List<Violation> observed = new ArrayList<>();
+        Random episodes = new Random(seeds.nextLong());
+        long begin = System.nanoTime();
+        try (Workload workload = new Workload("client", clients, schedule::pauseNanos, recorder)) {
+            try {
+                do {
+                    schedule.runEpisode(new Random(episodes.nextLong()));
+                } while (System.nanoTime() - begin < time.toNanos());
+                workload.stop();
+                observed.addAll(verify(loads, new Session(bed.url(), recorder, seed)));
+                observed.addAll(ReplicaStates.compare(bed.cluster()));
+            } catch (IOException | RuntimeException | AssertionError e) {
+                e.printStackTrace(System.out);
+                observed.add(new Violation(Violation.Kind.NO_RECOVERY, e.toString(), List.of()));
+            }
+            for (String exception : workload.exceptions()) {
+                observed.add(new Violation(Violation.Kind.WRONG_ANSWER, exception, List.of()));
+            }
+            History recorded = recorder.history();
+            History history =
+                    new History(
+                            seed, rules, recorded.operations(), List.of(), bed.quorum().spans());
+            Report report = HistoryChecker.check(history, Schedule.SILENCE_MAX, observed);
+            return new Round(
+                    size,
+                    begin,
+                    perSecond(history, begin),
+                    history.healthy(),
+                    schedule.events(),
+                    report);
+        }
+    }
+
+    private static List<Violation> verify(List<Load> loads, Session session) {
+        List<Violation> violations = new ArrayList<>();
+        try (session) {
+            for (Load load : loads) {
+                try {
+                    load.verify(session);
+                } catch (SQLException | AssertionError e) {
+                    violations.add(
+                            new Violation(Violation.Kind.WRONG_ANSWER, e.toString(), List.of()));
+                }
+            }
+        }
+        return violations;
+    }
+
+    private static List<Integer> perSecond(History history, long begin) {
+        int[] counts = new int[1 + (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin)];
+        for (Operation operation : history.operations()) {
+            if (operation.outcome() == Outcome.DEFINITE) {
+                counts[(int) TimeUnit.NANOSECONDS.toSeconds(operation.returnNanos() - begin)]++;
+            }
+        }
+        return Arrays.stream(counts).boxed().toList();
+    }
+}

@@ -1,0 +1,172 @@
+package io.nextval.server.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.soak.faults.FaultKind;
+import io.nextval.server.soak.testbed.Patience;
+import io.nextval.server.soak.testbed.Testbed;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Injects one or two faults, holds them, repairs them, and waits until the cluster is whole again.
+ * Used by one thread, the test's.
+ */
+final class Schedule {
+    /** The liveness bound: the longest silence of a sequence while a quorum is healthy. */
+    static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+
+    private static final int HOLD_MILLIS_MIN = 500;
+    private static final int HOLD_MILLIS_MAX = 5_000;
+    private static final int STAGGER_MILLIS_MAX = 2_500;
+
+    /** A light load leaves the processors to the nodes; a fault meets a burst of calls. */
+    private static final long PAUSE_NANOS =
+            TimeUnit.MILLISECONDS.toNanos(Long.getLong("faults.pauseMillis", 80));
+
+    private static final long BURST_PAUSE_NANOS = 100_000;
+    private static final long BURST_MILLIS = 150;
+
+    /**
+     * A fault on the time line.
+     *
+     * @param evidence empty if it did not fire
+     */
+    record Event(
+            FaultKind kind,
+            String nodes,
+            long fromNanos,
+            long untilNanos,
+            Optional<String> evidence) {}
+
+    private final Testbed bed;
+    private final Deck deck;
+    private final HistoryRecorder history;
+    private final List<String> busySequences;
+    private final List<Event> events = new ArrayList<>();
+    private volatile long burstUntilNanos = System.nanoTime();
+
+    Schedule(Testbed bed, Deck deck, HistoryRecorder history, List<String> busySequences) {
+        this.bed = bed;
+        this.deck = deck;
+        this.history = history;
+        this.busySequences = busySequences;
+    }
+
+    /** The pause between two calls of a client. Any thread. */
+    long pauseNanos() {
+        return System.nanoTime() - burstUntilNanos < 0 ? BURST_PAUSE_NANOS : PAUSE_NANOS;
+    }
+
+    List<Event> events() {
+        return List.copyOf(events);
+    }
+
+    /** Throws if a node ends without a cause, or the cluster does not recover. */
+    void runEpisode(Random random) {
+        List<Deck.Dealt> active = new ArrayList<>();
+        Map<FaultKind, Long> repaired = new EnumMap<>(FaultKind.class);
+        Map<FaultKind, String> evidence = new EnumMap<>(FaultKind.class);
+        try {
+            inject(active, random);
+            if (random.nextBoolean()) {
+                Patience.hold(random.nextInt(STAGGER_MILLIS_MAX));
+                inject(active, random);
+            }
+            hold(random);
+            Collections.shuffle(active, random);
+            for (Deck.Dealt fault : active) {
+                Patience.hold(repaired.isEmpty() ? 0 : random.nextInt(STAGGER_MILLIS_MAX));
+                log("repairs", fault);
+                fault.injection().repair().run();
+                repaired.put(fault.kind(), System.nanoTime());
+            }
+            active.sort(Comparator.comparing(fault -> fault.kind().changesMembers()));
+            for (Deck.Dealt fault : active) {
+                fault.injection()
+                        .recovery()
+                        .complete()
+                        .ifPresentOrElse(
+                                proof -> evidence.put(fault.kind(), proof),
+                                () -> deck.putBack(fault.kind()));
+            }
+        } finally {
+            for (Deck.Dealt fault : active) {
+                long until = repaired.getOrDefault(fault.kind(), System.nanoTime());
+                events.add(
+                        new Event(
+                                fault.kind(),
+                                fault.injection().nodes(),
+                                fault.fromNanos(),
+                                until,
+                                Optional.ofNullable(evidence.get(fault.kind()))));
+            }
+        }
+        bed.awaitWhole();
+        assertThat(awaitAnswers(Testbed.RECOVERY_LIMIT))
+                .as("every sequence is answered again")
+                .isTrue();
+    }
+
+    private void inject(List<Deck.Dealt> active, Random random) {
+        burstUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2 * BURST_MILLIS);
+        Patience.hold(BURST_MILLIS);
+        Predicate<FaultKind> allowed =
+                kind ->
+                        active.stream()
+                                .map(Deck.Dealt::kind)
+                                .noneMatch(
+                                        other ->
+                                                other == kind
+                                                        || (other.changesMembers()
+                                                                && kind.changesMembers()));
+        deck.deal(bed, allowed, random)
+                .ifPresent(
+                        fault -> {
+                            active.add(fault);
+                            log("injected", fault);
+                        });
+    }
+
+    /** With a quorum, no repair comes to the rescue before the liveness bound is over. */
+    private void hold(Random random) {
+        long begin = System.nanoTime();
+        int millis = random.nextInt(HOLD_MILLIS_MIN, HOLD_MILLIS_MAX);
+        if (bed.quorum().spare() >= 0) {
+            Patience.hold(HOLD_MILLIS_MIN);
+            awaitAnswers(SILENCE_MAX.plusSeconds(2));
+        }
+        Patience.hold(millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
+    }
+
+    private boolean awaitAnswers(Duration limit) {
+        long since = System.nanoTime();
+        return Patience.within(
+                limit,
+                () -> busySequences.stream().allMatch(name -> history.answeredSince(name, since)));
+    }
+
+    private void log(String what, Deck.Dealt fault) {
+        System.out.printf(
+                "%s %s %s: %s (%d nodes, %s)%n",
+                Instant.now().truncatedTo(ChronoUnit.MILLIS),
+                what,
+                fault.kind().label(),
+                fault.injection().nodes(),
+                bed.quorum().size(),
+                bed.quorum().spare() >= 0 ? "quorum" : "no quorum");
+    }
+}

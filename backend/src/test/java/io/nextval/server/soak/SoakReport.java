@@ -1,0 +1,83 @@
+package io.nextval.server.soak;
+
+import io.nextval.server.history.Outcome;
+import io.nextval.server.history.Report;
+import io.nextval.server.soak.faults.FaultKind;
+import io.nextval.server.soak.testbed.Equipment;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The verdict of a run and its grounds. {@link #toString} is for a person. */
+record SoakReport(long seed, Equipment equipment, List<Round> rounds) {
+    /** A kind of fault that missed so often, and never fired, is broken. */
+    private static final int MISSES_MAX = 3;
+
+    Report.Verdict verdict() {
+        List<Report.Verdict> verdicts = rounds.stream().map(r -> r.report().verdict()).toList();
+        if (verdicts.contains(Report.Verdict.BROKEN)) {
+            return Report.Verdict.BROKEN;
+        }
+        boolean proven =
+                !verdicts.contains(Report.Verdict.UNKNOWN)
+                        && Stream.of(FaultKind.values()).anyMatch(kind -> count(kind, true) > 0)
+                        && Stream.of(FaultKind.values())
+                                .noneMatch(
+                                        kind ->
+                                                count(kind, true) == 0
+                                                        && count(kind, false) >= MISSES_MAX);
+        return proven ? Report.Verdict.HELD : Report.Verdict.UNKNOWN;
+    }
+
+    /** How often a kind was injected and fired, or did not. */
+    long count(FaultKind kind, boolean fired) {
+        return rounds.stream()
+                .flatMap(round -> round.events().stream())
+                .filter(event -> event.kind() == kind && event.evidence().isPresent() == fired)
+                .count();
+    }
+
+    /** Why a kind has not fired, or how often it missed; empty if there is nothing to say. */
+    String remark(FaultKind kind) {
+        if (!equipment.includes(kind.needs())) {
+            return "left out: needs " + kind.needs().description();
+        } else if (count(kind, false) > 0) {
+            return count(kind, false) + " more had no effect and do not count";
+        }
+        return count(kind, true) == 0 ? "not reached in this run" : "";
+    }
+
+    String headline() {
+        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s)"
+                .formatted(
+                        verdict(),
+                        seed,
+                        rounds.stream().mapToInt(round -> round.answersPerSecond().size()).sum(),
+                        rounds.stream().mapToLong(r -> r.report().count(Outcome.DEFINITE)).sum(),
+                        rounds.stream()
+                                        .mapToLong(r -> r.report().longestSilence().toMillis())
+                                        .max()
+                                        .orElse(0)
+                                / 1e3,
+                        Schedule.SILENCE_MAX.toSeconds());
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder(headline()).append('\n');
+        for (FaultKind kind : FaultKind.values()) {
+            text.append(
+                            "  %-22s %3d  %s"
+                                    .formatted(kind.label(), count(kind, true), remark(kind))
+                                    .stripTrailing())
+                    .append('\n');
+        }
+        rounds.forEach(
+                round ->
+                        text.append("cluster of ")
+                                .append(round.size())
+                                .append(": ")
+                                .append(round.report()));
+        return text.toString();
+    }
+}

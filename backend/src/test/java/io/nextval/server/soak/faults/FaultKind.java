@@ -1,0 +1,78 @@
+package io.nextval.server.soak.faults;
+
+import static io.nextval.server.soak.testbed.Equipment.C_COMPILER;
+import static io.nextval.server.soak.testbed.Equipment.LOOP_DEVICES;
+import static io.nextval.server.soak.testbed.Equipment.NONE;
+
+import io.nextval.server.harness.FaultyMachine.Disk;
+import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.server.soak.testbed.Testbed;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+
+/** Every fault that a schedule can inject. */
+public enum FaultKind {
+    KILL(NONE),
+    PAUSE(NONE),
+    SYMMETRIC_PARTITION(NONE),
+    ONE_WAY_PARTITION(NONE),
+    BRIDGE_PARTITION(NONE),
+    SLOW_LINKS(NONE),
+    HUNG_DISK(C_COMPILER),
+    SLOW_DISK(C_COMPILER),
+    FAILING_DISK(C_COMPILER),
+    FULL_DISK(C_COMPILER),
+    POWER_LOSS_ON_SOME(LOOP_DEVICES),
+    POWER_LOSS_ON_ALL(LOOP_DEVICES),
+    CLOCK_JUMP(C_COMPILER),
+    ROLLING_RESTART(NONE),
+    SNAPSHOT_INSTALLATION(NONE),
+    JOIN(NONE),
+    REMOVE(NONE),
+    REPLACE(NONE);
+
+    private final Equipment needs;
+
+    FaultKind(Equipment needs) {
+        this.needs = needs;
+    }
+
+    /** Starts the fault; empty if it does not apply to the cluster as it is now. */
+    public Optional<Injection> inject(Testbed bed, Random random) {
+        return switch (this) {
+            case KILL -> ProcessFaults.kill(bed, random);
+            case PAUSE -> ProcessFaults.pause(bed, random);
+            case SYMMETRIC_PARTITION -> NetworkFaults.symmetric(bed, random);
+            case ONE_WAY_PARTITION -> NetworkFaults.oneWay(bed, random);
+            case BRIDGE_PARTITION -> NetworkFaults.bridge(bed, random);
+            case SLOW_LINKS -> NetworkFaults.slow(bed, random);
+            case HUNG_DISK -> MachineFaults.stallDisk(bed, Disk.HUNG, random);
+            case SLOW_DISK -> MachineFaults.stallDisk(bed, Disk.SLOW, random);
+            case FAILING_DISK -> MachineFaults.breakDisk(bed, Disk.FAILING, random);
+            case FULL_DISK -> MachineFaults.breakDisk(bed, Disk.FULL, random);
+            case POWER_LOSS_ON_SOME -> MachineFaults.cutPowerOfSome(bed, random);
+            case POWER_LOSS_ON_ALL -> MachineFaults.cutPowerOfAll(bed);
+            case CLOCK_JUMP -> MachineFaults.jumpClocks(bed, random);
+            case ROLLING_RESTART -> ProcessFaults.restartInTurn(bed, random);
+            case SNAPSHOT_INSTALLATION -> ProcessFaults.fallBehind(bed, random);
+            case JOIN -> MembershipFaults.join(bed, random);
+            case REMOVE -> MembershipFaults.remove(bed, random);
+            case REPLACE -> MembershipFaults.replace(bed, random);
+        };
+    }
+
+    public Equipment needs() {
+        return needs;
+    }
+
+    /** At most one such fault is in effect, and it recovers after the others. */
+    public boolean changesMembers() {
+        return this == JOIN || this == REMOVE || this == REPLACE;
+    }
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

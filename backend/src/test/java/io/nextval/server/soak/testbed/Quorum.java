@@ -1,0 +1,80 @@
+package io.nextval.server.soak.testbed;
+
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.history.HealthySpan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Tracks when a quorum is healthy and connected, which is when the liveness bound applies. Used by
+ * one thread, the test's.
+ *
+ * <p>It goes by the faults alone, never by what the nodes say. A fault names nodes without which
+ * all others are unharmed and reach each other. A cluster of n nodes must then keep serving as long
+ * as at most (n - 1) / 2 are named.
+ */
+public final class Quorum {
+    private final Map<String, Integer> impairments = new HashMap<>();
+    private final List<HealthySpan> spans = new ArrayList<>();
+    private int size;
+    private boolean healthy = true;
+    private long sinceNanos = System.nanoTime();
+
+    Quorum(int size) {
+        this.size = size;
+    }
+
+    public void impair(List<NodeProcess> nodes) {
+        nodes.forEach(node -> impairments.merge(node.id(), 1, Integer::sum));
+        update();
+    }
+
+    /** Takes one {@link #impair} back. */
+    public void restore(List<NodeProcess> nodes) {
+        nodes.forEach(
+                node -> impairments.computeIfPresent(node.id(), (id, n) -> n > 1 ? n - 1 : null));
+        update();
+    }
+
+    /** A node has joined and has its votes, or has left. */
+    public void resize(int by) {
+        size += by;
+        update();
+    }
+
+    public int size() {
+        return size;
+    }
+
+    public boolean isImpaired(NodeProcess node) {
+        return impairments.containsKey(node.id());
+    }
+
+    /** How many more nodes may be impaired; negative if the quorum is lost. */
+    public int spare() {
+        return (size - 1) / 2 - impairments.size();
+    }
+
+    /** The healthy times until now. */
+    public List<HealthySpan> spans() {
+        List<HealthySpan> all = new ArrayList<>(spans);
+        if (healthy) {
+            all.add(new HealthySpan(sinceNanos, System.nanoTime()));
+        }
+        return all;
+    }
+
+    private void update() {
+        if (healthy != (spare() >= 0)) {
+            long now = System.nanoTime();
+            if (healthy) {
+                spans.add(new HealthySpan(sinceNanos, now));
+            }
+            healthy = !healthy;
+            sinceNanos = now;
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.nextval.server.soak.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.harness.Health;
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.TestCluster;
+import io.nextval.server.history.Violation;
+import io.nextval.server.raft.StoredGroup;
+import io.nextval.server.state.GroupState;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Compares the replicas of each group by the SHA-256 of their state at one common log entry. A
+ * replica's state is its own latest snapshot, which it wrote from memory, and its own log.
+ */
+public final class ReplicaStates {
+    private ReplicaStates() {}
+
+    /**
+     * Waits until all nodes have applied what any had, kills them, and compares what they stored.
+     * No client may be running.
+     */
+    public static List<Violation> compare(TestCluster cluster) throws IOException {
+        await("all replicas have applied the same entries")
+                .atMost(Testbed.RECOVERY_LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(
+                                                cluster.nodes().stream()
+                                                        .map(ReplicaStates::applied)
+                                                        .distinct())
+                                        .hasSize(1));
+        int groups = applied(cluster.nodes().get(0)).size();
+        cluster.killAll();
+        Map<String, Path> directories = new TreeMap<>();
+        cluster.nodes().forEach(node -> directories.put(node.id(), node.address().data()));
+        return compare(directories, groups);
+    }
+
+    /** Compares the data directories of stopped nodes, given by node id. */
+    static List<Violation> compare(Map<String, Path> directories, int groups) throws IOException {
+        List<Violation> violations = new ArrayList<>();
+        for (int group = 0; group < groups; group++) {
+            Map<String, String> hashes = hashes(directories, group);
+            if (Set.copyOf(hashes.values()).size() > 1) {
+                String text = "the replicas of group " + group + " differ: " + hashes;
+                violations.add(new Violation(Violation.Kind.DIVERGED, text, List.of()));
+            }
+        }
+        return violations;
+    }
+
+    private static List<String> applied(NodeProcess node) {
+        URI metrics = URI.create("http://127.0.0.1:" + node.address().httpPort() + "/metrics");
+        List<String> lines =
+                Health.at(metrics)
+                        .text()
+                        .lines()
+                        .filter(line -> line.startsWith("nextval_group_applied_entries"))
+                        .toList();
+        assertThat(lines).as("metrics of %s", node.id()).isNotEmpty();
+        return lines;
+    }
+
+    private static Map<String, String> hashes(Map<String, Path> directories, int group)
+            throws IOException {
+        Map<String, Replica> replicas = new TreeMap<>();
+        for (Map.Entry<String, Path> node : directories.entrySet()) {
+            replicas.put(node.getKey(), Replica.read(node.getValue(), group));
+        }
+        long common = replicas.values().stream().mapToLong(Replica::end).min().orElseThrow();
+        Map<String, String> hashes = new TreeMap<>();
+        replicas.forEach((id, replica) -> hashes.put(id, replica.hashAt(common)));
+        return hashes;
+    }
+
+    private record Replica(GroupState state, List<Batch> log) {
+        static Replica read(Path data, int group) throws IOException {
+            Properties identity = new Properties();
+            try (Reader reader = Files.newBufferedReader(data.resolve("node.properties"))) {
+                identity.load(reader);
+            }
+            List<GroupState> snapshot = new ArrayList<>();
+            List<Batch> log = new ArrayList<>();
+            UUID cluster = UUID.fromString(identity.getProperty("cluster"));
+            new StoredGroup(data.resolve("raft"), cluster, group).read(snapshot::add, log::add);
+            return new Replica(snapshot.get(0), log);
+        }
+
+        long end() {
+            return state.appliedEntries() + log.size();
+        }
+
+        String hashAt(long entries) {
+            for (Iterator<Batch> rest = log.iterator(); state.appliedEntries() < entries; ) {
+                state.apply(rest.next());
+            }
+            try {
+                byte[] hash = MessageDigest.getInstance("SHA-256").digest(state.snapshot());
+                return HexFormat.of().formatHex(hash)
+                        + " after "
+                        + state.appliedEntries()
+                        + " entries";
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+}

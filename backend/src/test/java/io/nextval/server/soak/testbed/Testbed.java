@@ -1,0 +1,192 @@
+package io.nextval.server.soak.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.harness.Clusters;
+import io.nextval.server.harness.FaultyMachine;
+import io.nextval.server.harness.FreePorts;
+import io.nextval.server.harness.LoopDisk;
+import io.nextval.server.harness.Network;
+import io.nextval.server.harness.NodeAddress;
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.TestCluster;
+import io.nextval.wire.GroupInfo;
+import io.nextval.wire.Topology;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A cluster whose network, disks and clocks can fail. The test's thread controls it; any thread may
+ * ask for its addresses.
+ */
+public final class Testbed implements AutoCloseable {
+    /** For a node to start, and for the cluster to be whole again after a fault. */
+    public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
+
+    /** Snapshots, purges and the replacement of dead voters happen within seconds. */
+    private static final String[] SETTINGS = {
+        "-Dnextval.raft.snapshotThreshold=300", "-Dnextval.raft.logPreserve=30"
+    };
+
+    private final Equipment equipment;
+    private final Path directory;
+
+    /** One more than the first size. An address keeps its ports when its node is replaced. */
+    private final List<NodeAddress> addresses = new ArrayList<>();
+
+    private final List<Integer> postgresPorts;
+    private final Map<NodeProcess, FaultyMachine> machines = new HashMap<>();
+    private final Map<String, LoopDisk> disks = new HashMap<>();
+    private final Network network;
+    private final TestCluster cluster;
+    private final Quorum quorum;
+    private final Victims victims;
+    private int joins;
+
+    /** Prepares a cluster; {@link #start} starts it. */
+    public Testbed(Clusters clusters, int size, Equipment equipment) {
+        this.equipment = equipment;
+        this.directory = clusters.newFolder();
+        for (int i = 1; i <= size + 1; i++) {
+            NodeAddress address = Network.named(NodeAddress.create("n" + i, directory));
+            addresses.add(address.withData(address.data().resolve("data")));
+        }
+        postgresPorts = FreePorts.next(addresses.size());
+        network = new Network(addresses, directory);
+        cluster = clusters.prepare(addresses.subList(0, size), directory, SETTINGS);
+        quorum = new Quorum(size);
+        victims = new Victims(cluster, quorum);
+    }
+
+    public void start() {
+        cluster.nodes().forEach(this::equip);
+        cluster.restartAll();
+        awaitWhole();
+    }
+
+    private void equip(NodeProcess node) {
+        network.attach(node);
+        int port =
+                postgresPorts.get(
+                        addresses.stream().map(NodeAddress::id).toList().indexOf(node.id()));
+        node.startBy(List.of("env", "NEXTVAL_POSTGRES=127.0.0.1:" + port));
+        if (equipment.includes(Equipment.LOOP_DEVICES)) {
+            disks.computeIfAbsent(node.id(), id -> new LoopDisk(directory.resolve(id)));
+        }
+        if (equipment.includes(Equipment.C_COMPILER)) {
+            machines.put(node, FaultyMachine.attach(node, directory));
+        }
+    }
+
+    /** The addresses that no node has now. */
+    public List<NodeAddress> vacancies() {
+        List<String> taken = cluster.nodes().stream().map(NodeProcess::id).toList();
+        return addresses.stream().filter(address -> !taken.contains(address.id())).toList();
+    }
+
+    /** Starts a node that joins with an empty data directory, and does not wait for it. */
+    public NodeProcess startJoining(NodeAddress address) {
+        Path empty = directory.resolve(address.id()).resolve("data-" + ++joins);
+        NodeProcess node = cluster.prepareJoin(address.withData(empty));
+        equip(node);
+        node.start();
+        return node;
+    }
+
+    /** Waits until every node knows all nodes, and every group has a leader and all its voters. */
+    public void awaitWhole() {
+        await("all nodes are members, and each group has a leader and its voters")
+                .atMost(RECOVERY_LIMIT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(200))
+                .failFast(this::assertAllRun)
+                .untilAsserted(() -> cluster.nodes().forEach(this::assertWholeAt));
+    }
+
+    private void assertAllRun() {
+        for (NodeProcess node : cluster.nodes()) {
+            if (!node.alive()) {
+                throw new IllegalStateException(node.id() + " has ended:\n" + node.tail(15));
+            }
+        }
+    }
+
+    private void assertWholeAt(NodeProcess node) {
+        int size = cluster.nodes().size();
+        // The second node learns if it joined a single one, and votes if a third one left.
+        List<Integer> voters =
+                size == 2 ? List.of(1, 2) : List.of(size >= 5 ? 5 : size >= 3 ? 3 : 1);
+        Optional<Topology> topology = TestCluster.topology(node);
+        assertThat(topology).as("answer of %s", node.id()).isPresent();
+        assertThat(topology.get().nodes()).as("nodes known to %s", node.id()).hasSize(size);
+        for (GroupInfo group : topology.get().groups()) {
+            assertThat(group.leaderNodeId()).as("%s at %s", group, node.id()).isNotEmpty();
+            assertThat(group.members().size()).as("%s at %s", group, node.id()).isIn(voters);
+        }
+    }
+
+    /** A JDBC URL with every address that a node may have. */
+    public String url() {
+        return addresses.stream()
+                .map(NodeAddress::client)
+                .collect(Collectors.joining(",", "jdbc:nextval://", "/public"));
+    }
+
+    public List<Integer> httpPorts() {
+        return addresses.stream().map(NodeAddress::httpPort).toList();
+    }
+
+    public List<Integer> postgresPorts() {
+        return postgresPorts;
+    }
+
+    /** How many groups there are, the catalog included. */
+    public int groups() {
+        return TestCluster.topology(cluster.nodes().get(0)).orElseThrow().groups().size();
+    }
+
+    public TestCluster cluster() {
+        return cluster;
+    }
+
+    public Network network() {
+        return network;
+    }
+
+    public Quorum quorum() {
+        return quorum;
+    }
+
+    public Victims victims() {
+        return victims;
+    }
+
+    public FaultyMachine machine(NodeProcess node) {
+        return Objects.requireNonNull(machines.get(node));
+    }
+
+    public LoopDisk disk(NodeProcess node) {
+        return Objects.requireNonNull(disks.get(node.id()));
+    }
+
+    /** Has the nodes' logs and disks, and is kept if the test fails. */
+    public Path directory() {
+        return directory;
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+        network.close();
+        disks.values().forEach(LoopDisk::close);
+    }
+}

@@ -1,0 +1,73 @@
+package io.nextval.server.soak.testbed;
+
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.TestCluster;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * Chooses the nodes that a fault hits. Most choices leave a quorum, so that liveness is checked;
+ * the others take it away. Used by one thread, the test's.
+ */
+public final class Victims {
+    private static final double BEYOND_THE_QUORUM = 0.15;
+
+    private final TestCluster cluster;
+    private final Quorum quorum;
+    private final Set<NodeProcess> claimed = new HashSet<>();
+
+    Victims(TestCluster cluster, Quorum quorum) {
+        this.cluster = cluster;
+        this.quorum = quorum;
+    }
+
+    /** The nodes whose process and disk no fault controls now. */
+    public List<NodeProcess> unclaimed() {
+        return cluster.nodes().stream().filter(node -> !claimed.contains(node)).toList();
+    }
+
+    /** At least one and at most {@code most} of the candidates; none if there is none. */
+    public List<NodeProcess> choose(List<NodeProcess> candidates, int most, Random random) {
+        List<NodeProcess> order = new ArrayList<>(candidates);
+        Collections.shuffle(order, random);
+        boolean beyond = random.nextDouble() < BEYOND_THE_QUORUM;
+        if (!beyond && quorum.spare() <= 0) {
+            order.sort(Comparator.comparing(node -> !quorum.isImpaired(node)));
+        }
+        int limit = Math.min(most, beyond ? order.size() : quorum.spare());
+        int count = 1 + random.nextInt(Math.max(1, limit));
+        return List.copyOf(order.subList(0, Math.min(count, order.size())));
+    }
+
+    /** Chooses among the unclaimed nodes, and claims the chosen ones. */
+    public List<NodeProcess> claim(int most, Random random) {
+        return claim(choose(unclaimed(), most, random));
+    }
+
+    /** Gives a fault control of these nodes' processes and disks, and counts them as impaired. */
+    public List<NodeProcess> claim(List<NodeProcess> nodes) {
+        claimed.addAll(nodes);
+        quorum.impair(nodes);
+        return nodes;
+    }
+
+    public void release(List<NodeProcess> nodes) {
+        nodes.forEach(claimed::remove);
+        quorum.restore(nodes);
+    }
+
+    /** Keeps other faults off a node that is joining, and does not count towards a quorum yet. */
+    public void shield(NodeProcess joining, boolean shielded) {
+        if (shielded) {
+            claimed.add(joining);
+        } else {
+            claimed.remove(joining);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.nextval.server.soak.workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.harness.Sql;
+import io.nextval.server.harness.TestCluster;
+import io.nextval.server.harness.Workload;
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.history.SequenceRule;
+import io.nextval.server.soak.testbed.Testbed;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+
+/**
+ * Draws numbers with accounts, and settles or voids each. {@code settled} never goes back and never
+ * passes an open number, and in the end the accounts say exactly what the clients did.
+ */
+final class AccountsLoad implements Load {
+    private final Map<Long, String> ended = new ConcurrentHashMap<>();
+    private final AtomicLong keys = new AtomicLong();
+    private final AtomicLong settled = new AtomicLong();
+
+    @Override
+    public List<SequenceRule> create(Testbed bed) throws SQLException {
+        TestCluster.onceAllAreSeen(
+                () -> {
+                    Sql.execute(bed.url(), "CREATE SEQUENCE invoices WITH ACCOUNTS");
+                    return true;
+                });
+        return List.of(SequenceRule.ascending("invoices"));
+    }
+
+    @Override
+    public List<Workload.Client> clients(Testbed bed, HistoryRecorder history, Random seeds) {
+        return Session.clients(
+                2,
+                bed,
+                history,
+                seeds,
+                session -> {
+                    if (session.random().nextInt(8) == 0) {
+                        read(session);
+                    } else {
+                        write(session);
+                    }
+                });
+    }
+
+    private void write(Session session) throws SQLException {
+        String key = session.random().nextBoolean() ? "invoice " + keys.incrementAndGet() : null;
+        long number =
+                key == null ? session.next("invoices", 1) : session.numberFor("invoices", key);
+        boolean cancelled = session.random().nextInt(5) == 0;
+        ended.put(number, (cancelled ? "void " : "settled ") + key);
+        String sql =
+                cancelled
+                        ? "SELECT void('invoices', ?, 'cancelled')"
+                        : "SELECT settle('invoices', ?)";
+        assertThat(session.one(sql, number)).as("numbers ended by %s of %d", sql, number).isOne();
+    }
+
+    private void read(Session session) throws SQLException {
+        long before = settled.get();
+        long now = session.one("SELECT settled('invoices')");
+        assertThat(now).as("settled()").isGreaterThanOrEqualTo(before);
+        assertThat(LongStream.rangeClosed(before + 1, now))
+                .as("settled()")
+                .allMatch(ended::containsKey);
+        settled.accumulateAndGet(now, Math::max);
+    }
+
+    @Override
+    public void verify(Session session) throws SQLException {
+        Map<Long, String> stored = new HashMap<>();
+        try (Statement statement = session.connection().createStatement();
+                ResultSet rows =
+                        statement.executeQuery(
+                                "SELECT number, state, key FROM nextval.numbers WHERE sequence_name = 'invoices'")) {
+            while (rows.next()) {
+                stored.put(rows.getLong(1), rows.getString(2) + " " + rows.getString(3));
+            }
+        }
+        assertThat(stored.size()).as("accounts").isEqualTo(ended.size());
+        ended.forEach(
+                (number, end) ->
+                        assertThat(stored.get(number)).as("account %d", number).isEqualTo(end));
+    }
+}

@@ -1,0 +1,45 @@
+package io.nextval.server.soak.workloads;
+
+import io.nextval.server.harness.Workload;
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.history.SequenceRule;
+import io.nextval.server.soak.testbed.Testbed;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * One workload. It records its draws in the history, which the checker judges; anything else that
+ * it expects, it asserts. An exception from a client counts as a violation, since the driver
+ * retries for longer than any fault lasts.
+ */
+public interface Load {
+    /** New instances of all workloads, for one cluster. */
+    static List<Load> all() {
+        return List.of(
+                new StrictLoad(),
+                new MultiRowLoad(),
+                new CacheLoad(),
+                KeysLoad.overJdbc(),
+                KeysLoad.overPostgres(),
+                KeysLoad.overHttp(),
+                new AccountsLoad(),
+                new DdlLoad(),
+                new ManySequencesLoad());
+    }
+
+    /** Creates its sequences before the first fault, and says what they promise. */
+    List<SequenceRule> create(Testbed bed) throws SQLException;
+
+    /** Its clients, each of which gets a thread. */
+    List<Workload.Client> clients(Testbed bed, HistoryRecorder history, Random seeds);
+
+    /** Checks what is left once the faults are over and the clients have stopped. */
+    default void verify(Session session) throws SQLException {}
+
+    /** Whether it draws from each of its sequences several times a second. */
+    default boolean keepsItsSequencesBusy() {
+        return true;
+    }
+}

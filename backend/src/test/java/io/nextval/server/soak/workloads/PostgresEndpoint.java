@@ -1,0 +1,63 @@
+package io.nextval.server.soak.workloads;
+
+import io.nextval.server.harness.Sql;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Keyed calls through PostgreSQL's protocol, with pgjdbc. */
+final class PostgresEndpoint extends Endpoint {
+    /** The SQLSTATE classes of a lost connection, a busy or stopping node, and a timeout. */
+    private static final List<String> TRY_AGAIN = List.of("08", "53", "57", "NV001", "NV007");
+
+    private static final String URL =
+            "jdbc:postgresql://127.0.0.1:%d/nextval?user=anna&sslmode=disable&socketTimeout="
+                    + TIMEOUT_SECONDS;
+
+    private @Nullable Connection connection;
+
+    PostgresEndpoint(List<Integer> ports) {
+        super(ports);
+    }
+
+    @Override
+    Optional<Long> ask(int port, String sequence, String key) throws SQLException {
+        try {
+            if (connection == null) {
+                connection = DriverManager.getConnection(URL.formatted(port));
+            }
+            try (PreparedStatement statement =
+                    connection.prepareStatement("SELECT number_for('" + sequence + "', ?)")) {
+                statement.setString(1, key);
+                try (ResultSet row = statement.executeQuery()) {
+                    return Optional.of(Sql.range(row, 1).first());
+                }
+            }
+        } catch (SQLException e) {
+            if (TRY_AGAIN.stream().anyMatch(String.valueOf(e.getSQLState())::startsWith)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    void disconnect() {
+        Connection open = connection;
+        connection = null;
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot close a connection", e);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.nextval.server.soak.workloads;
+
+import io.nextval.server.harness.Sql;
+import io.nextval.server.harness.Workload;
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.history.Range;
+import io.nextval.server.soak.testbed.Testbed;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/** A JDBC connection that records its draws in the history. One thread. */
+public final class Session implements AutoCloseable {
+    /** One turn of a client. */
+    @FunctionalInterface
+    interface Step {
+        void run(Session session) throws SQLException;
+    }
+
+    private final String url;
+    private final HistoryRecorder history;
+    private final Random random;
+    private @Nullable Connection connection;
+
+    public Session(String url, HistoryRecorder history, long seed) {
+        this.url = url;
+        this.history = history;
+        this.random = new Random(seed);
+    }
+
+    /** Clients that each repeat a step, and share no sockets, as if they were in several JVMs. */
+    static List<Workload.Client> clients(
+            int count, Testbed bed, HistoryRecorder history, Random seeds, Step step) {
+        List<Workload.Client> clients = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Session session =
+                    new Session(
+                            bed.url() + "?connectTimeout=" + (2000 + i), history, seeds.nextLong());
+            clients.add(
+                    new Workload.Client() {
+                        @Override
+                        public void call() throws SQLException {
+                            step.run(session);
+                        }
+
+                        @Override
+                        public void close() {
+                            session.close();
+                        }
+                    });
+        }
+        return clients;
+    }
+
+    Random random() {
+        return random;
+    }
+
+    HistoryRecorder history() {
+        return history;
+    }
+
+    /** Draws values and returns the first. */
+    long next(String sequence, int rows) throws SQLException {
+        String sql =
+                "SELECT nextval('"
+                        + sequence
+                        + "')"
+                        + (rows == 1 ? "" : " FROM generate_series(1, " + rows + ")");
+        return recorded(history.invoke(sequence, rows), rows, sql);
+    }
+
+    long numberFor(String sequence, String key) throws SQLException {
+        return recorded(
+                history.invoke(sequence, 1, key),
+                1,
+                "SELECT number_for('" + sequence + "', ?)",
+                key);
+    }
+
+    private long recorded(HistoryRecorder.Call call, int rows, String sql, Object... parameters)
+            throws SQLException {
+        Range values;
+        try {
+            values = query(rows, sql, parameters);
+        } catch (SQLException e) {
+            call.unknown();
+            throw e;
+        }
+        call.granted(values);
+        return values.first();
+    }
+
+    /** The one number that a query returns; not recorded. */
+    long one(String sql, Object... parameters) throws SQLException {
+        return query(1, sql, parameters).first();
+    }
+
+    private Range query(int rows, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection().prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            try (ResultSet result = statement.executeQuery()) {
+                return Sql.range(result, rows);
+            }
+        }
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = connection().createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    Connection connection() throws SQLException {
+        if (connection == null || connection.isClosed()) {
+            connection = DriverManager.getConnection(url);
+        }
+        return connection;
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (connection != null) {
+                connection.close();
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("cannot close a connection", e);
+        }
+    }
+}
