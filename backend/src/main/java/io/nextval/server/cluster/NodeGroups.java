@@ -147,7 +147,7 @@ public final class NodeGroups implements AutoCloseable {
         RaftNode opened = open(known);
         raft = opened;
         port.announce(peerList(known));
-        Successors successors = new Successors(others, opened.members());
+        Successors successors = new Successors(others, opened.members(), opened::diskOverdue);
         port.answerWith(
                 new NodeAnswers(
                         () -> introduction(incarnation),

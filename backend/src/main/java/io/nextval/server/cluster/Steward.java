@@ -127,6 +127,7 @@ final class Steward implements AutoCloseable {
                                         + " failed; the log says why. Start this node again"));
                 return;
             }
+            raft.testFollowersIfOverdue();
             recordNode();
             recordZone();
             assignSlots();

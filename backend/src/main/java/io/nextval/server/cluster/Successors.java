@@ -11,12 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
  * Which other nodes are fit to take a lead now, as they say themselves. One that has just started
  * has the log soon, but has yet to apply it, and to compile its code; callers would wait for both.
- * {@link #fit} blocks for a moment; the rest may be called from any thread.
+ * One whose disk is overdue could commit nothing. {@link #fit} blocks for a moment; the rest may be
+ * called from any thread.
  */
 final class Successors {
     private static final Logger LOG = LoggerFactory.getLogger(Successors.class);
@@ -24,14 +26,16 @@ final class Successors {
 
     private final OtherNodes others;
     private final List<GroupMember> groups;
+    private final BooleanSupplier diskOverdue;
     private volatile boolean practised;
 
     /**
      * @param groups of this node
      */
-    Successors(OtherNodes others, List<GroupMember> groups) {
+    Successors(OtherNodes others, List<GroupMember> groups, BooleanSupplier diskOverdue) {
         this.others = others;
         this.groups = groups;
+        this.diskOverdue = diskOverdue;
         others.answerWith(OtherNodes.WHICH_LEADS, this::own);
     }
 
@@ -42,9 +46,9 @@ final class Successors {
 
     /** The groups that this node is fit to lead, as in {@code groups 0 2}. */
     private String own() {
-        boolean warm = practised;
+        boolean able = practised && !diskOverdue.getAsBoolean();
         return groups.stream()
-                .filter(member -> warm && member.keepsUp())
+                .filter(member -> able && member.keepsUp())
                 .map(member -> " " + member.group())
                 .collect(Collectors.joining("", "groups", ""));
     }

@@ -280,6 +280,12 @@ public final class GroupMember implements AutoCloseable {
      *     returns must not be the state itself
      */
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
+        RaftServer.Division d = division;
+        if (d != null && !leading() && PeerRpcType.disk(d.getRaftServer()).stalled()) {
+            return CompletableFuture.failedFuture(
+                    new GroupUnavailableException(
+                            group, "is not served here: the disk is overdue"));
+        }
         return reads.read(reader);
     }
 

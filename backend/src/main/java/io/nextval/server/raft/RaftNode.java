@@ -26,6 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,6 +138,7 @@ public final class RaftNode implements AutoCloseable {
 
     private RaftServer open(
             String id, Path folder, PeerPort port, Consumer<StartupException> fatal) {
+        rewriteUnsyncedTails(folder);
         RaftServer opened = null;
         try {
             for (GroupMember member : members) {
@@ -155,6 +157,7 @@ public final class RaftNode implements AutoCloseable {
             for (RaftPeer peer : peers()) { // before the logs tell where they were once
                 PeerRpcType.find(opened, peer);
             }
+            PeerRpcType.disk(opened).onFailure(fatal);
             opened.start();
             for (RaftGroupId known : opened.getGroupIds()) {
                 member(known).bind(opened.getDivision(known));
@@ -171,6 +174,23 @@ public final class RaftNode implements AutoCloseable {
                             + rootMessage(e)
                             + "; if its disk lost data, this node can not come back, not even with"
                             + " a backup: the others go on without it while they are a majority",
+                    e);
+        }
+    }
+
+    private void rewriteUnsyncedTails(Path folder) {
+        try {
+            for (GroupMember member : members) {
+                UnsyncedTail.rewrite(folder.resolve(member.groupId().getUuid().toString()));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    "the Raft log in "
+                            + folder
+                            + " can not be written ("
+                            + rootMessage(e)
+                            + "); free or repair the disk, then start this node again",
                     e);
         }
     }
@@ -309,14 +329,32 @@ public final class RaftNode implements AutoCloseable {
         return found;
     }
 
-    /** Offers the leadership of a group to another member; returns whether it took it. */
+    /** Whether this node's disk has left an fsync unanswered for too long. Never blocks. */
+    public boolean diskOverdue() {
+        return PeerRpcType.disk(server).overdue();
+    }
+
+    /**
+     * Writes an entry to each idle group that this node leads, if its disk is overdue. The answers
+     * of the followers show whether they can take over. Never blocks.
+     */
+    public void testFollowersIfOverdue() {
+        if (diskOverdue()) {
+            members.stream().filter(m -> m.leading() && !m.unapplied()).forEach(DiskCheck::write);
+        }
+    }
+
+    /**
+     * Offers the leadership of a group to another member, if its disk works; returns whether it
+     * took it.
+     */
     public boolean transfer(GroupMember member, String target) {
         String peer =
                 member.peers().members().stream()
                         .filter(id -> PeerIds.node(id).equals(target))
                         .findFirst()
                         .orElse("");
-        if (peer.isEmpty()) {
+        if (peer.isEmpty() || !DiskCheck.passes(member, target)) {
             return false;
         }
         member.handingOver(true);

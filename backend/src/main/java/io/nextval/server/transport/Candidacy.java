@@ -92,17 +92,15 @@ final class Candidacy {
         TermIndex last = member.getRaftLog().getLastEntryTermIndex();
         if (last != null && follows(member, leader)) {
             LOG.info("{}: {} {}, standing for election", group, leader, fate);
-            var unused = server.startLeaderElection(request(server, group, leader, last));
+            var unused = server.startLeaderElection(request(group, leader, server.getId(), last));
         }
     }
 
-    /**
-     * Makes the request that the leader itself would send to hand over, had it been given the time.
-     */
-    private static StartLeaderElectionRequestProto request(
-            RaftServer server, RaftGroupId group, RaftPeerId leader, TermIndex last) {
+    /** Makes the request with which a leader hands over to a follower. */
+    static StartLeaderElectionRequestProto request(
+            RaftGroupId group, RaftPeerId leader, RaftPeerId follower, TermIndex last) {
         return StartLeaderElectionRequestProto.newBuilder()
-                .setServerRequest(header(group, leader, server.getId()))
+                .setServerRequest(header(group, leader, follower))
                 .setLeaderLastEntry(last.toProto())
                 .build();
     }

@@ -2,10 +2,8 @@ package io.nextval.server.transport;
 
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
-import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,10 +11,9 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
 /**
@@ -28,12 +25,9 @@ import java.util.stream.Collectors;
 final class CutOffLeads {
     private static final Logger LOG = LoggerFactory.getLogger(CutOffLeads.class);
     private static final long SILENCE_MILLIS = 2_000;
-    private static final long LIMIT_MILLIS = 3_000;
 
     private final RaftServer server;
-    private final Executor blocking;
-    private final ClientId client = ClientId.randomId();
-    private long calls;
+    private final StepDown stepDown;
 
     /**
      * The groups that are open, and at how many looks each had no majority since it had one. After
@@ -41,12 +35,9 @@ final class CutOffLeads {
      */
     private final Map<RaftGroupId, Integer> groups = new HashMap<>();
 
-    /**
-     * @param blocking for what waits for the disk
-     */
-    CutOffLeads(RaftServer server, Executor blocking) {
+    CutOffLeads(RaftServer server, StepDown stepDown) {
         this.server = server;
-        this.blocking = blocking;
+        this.stepDown = stepDown;
     }
 
     void opened(RaftGroupId group) {
@@ -60,7 +51,7 @@ final class CutOffLeads {
                         return 0;
                     }
                     if (looks == 1) {
-                        giveUp(group, ++calls);
+                        stepDown.begin(group, "no majority answers", List.of());
                     }
                     return looks + 1;
                 });
@@ -89,29 +80,5 @@ final class CutOffLeads {
 
     private static String id(ServerRpcProto follower) {
         return follower.getId().getId().toStringUtf8();
-    }
-
-    private void giveUp(RaftGroupId group, long call) {
-        LOG.info("{}: no majority answers, giving up the lead", group);
-        try {
-            blocking.execute(
-                    () -> {
-                        try {
-                            var unused =
-                                    server.transferLeadership(
-                                            new TransferLeadershipRequest(
-                                                    client,
-                                                    server.getId(),
-                                                    group,
-                                                    call,
-                                                    null,
-                                                    LIMIT_MILLIS));
-                        } catch (IOException e) {
-                            LOG.debug("{}: the lead was not given up", group, e);
-                        }
-                    });
-        } catch (RejectedExecutionException e) {
-            LOG.debug("too busy to give up a lead", e);
-        }
     }
 }

@@ -3,6 +3,8 @@ package io.nextval.server.transport;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,25 +12,53 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Sees to it that a loss of power takes no vote back, after which a node could vote twice in one
- * term. Ratis writes a vote to a new file and renames it into place, and a rename is on the disk
- * only with its folder. A term without a vote needs no such care: who loses it has promised
- * nothing.
+ * Makes a group's term and vote survive a power loss. Ratis writes them to a new file and renames
+ * it into place, but does not fsync the directory. A node that lost its vote could vote twice in
+ * one term. A node that lost its term could let an earlier leader truncate entries that it has
+ * acknowledged to a later one. Both methods block.
  */
 final class DurableVotes {
     private DurableVotes() {}
 
-    /** To be called before the vote that was just given to this request is known elsewhere. */
-    static void force(RaftServer server, RequestVoteRequestProto request) throws IOException {
+    /** Must be called before the vote that was just given to this request is known elsewhere. */
+    static void force(RaftServer server, RequestVoteRequestProto request, DiskWatch disk)
+            throws IOException {
         if (request.getPreVote()) {
-            return; // a question, and the answer binds nobody
+            return; // a pre-vote changes neither term nor vote
         }
         RaftGroupId group =
                 RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-        Path folder =
-                server.getDivision(group).getRaftStorage().getStorageDir().getCurrentDir().toPath();
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
+        forceDirectory(server.getDivision(group), disk);
+    }
+
+    /**
+     * Must be called before anything is acknowledged to the leader of a term, once Ratis has
+     * adopted that term.
+     */
+    static void forceTerm(RaftServer.Division member, long term, DiskWatch disk)
+            throws IOException {
+        // If Ratis failed to write the term, it keeps it in memory and never tries again.
+        synchronized (member) { // Ratis' own lock for term and vote
+            RaftStorageMetadataFile file = member.getRaftStorage().getMetadataFile();
+            if (file.getMetadata().getTerm() < term) {
+                file.persist(RaftStorageMetadata.valueOf(term, null));
+            }
+        }
+        forceDirectory(member, disk);
+    }
+
+    private static void forceDirectory(RaftServer.Division member, DiskWatch disk)
+            throws IOException {
+        Path directory = member.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            try {
+                channel.force(true);
+            } catch (IOException e) {
+                if (channel.isOpen()) { // otherwise the thread was interrupted
+                    disk.writeFailed(directory, e);
+                }
+                throw e;
+            }
         }
     }
 }

@@ -1,12 +1,17 @@
 package io.nextval.server.transport;
 
+import io.nextval.server.config.StartupException;
+
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.util.JavaUtils;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -16,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -33,14 +39,17 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p><b>Faults.</b> When an entry can not be written, Ratis writes none to that log any more and
  * tells the state machine first, which stops the node; no yes follows ({@link #logFailed}). Any
  * other failure, as of a new term that found no room on the disk, ends with its request: the leader
- * sends the entries again.
+ * sends the entries again. If all of them keep failing, the node stops ({@link FailingAppends}).
+ * While the disk is stalled, every request is refused, so that nothing piles up here and the leader
+ * counts this node as down.
  *
  * <p><b>Threads.</b> A follower takes entries of its leader on the event loop, without a hand-over.
  * A request that may wait, and those for the same group that come meanwhile, are handed over by
- * another thread, in their order. There are two kinds. A new term is written to the disk first, and
- * a member that stands for election waits for the end of that, for which it may need answers that
- * come over this very loop. And while a follower catches up, Ratis' queue to the disk fills, which
- * has room for 4,096 entries and makes whoever brings more wait.
+ * another thread, in their order. There are three kinds. A vote or a snapshot may hold the group's
+ * lock during an fsync. A new term is made durable first, and a member that stands for election
+ * waits for the end of that, for which it may need answers that come over this very loop. And while
+ * a follower catches up, Ratis' queue to the disk fills, which has room for 4,096 entries and makes
+ * whoever brings more wait.
  */
 final class IncomingEntries {
     private static final CompletableFuture<AppendEntriesReplyProto> NOTHING =
@@ -49,9 +58,14 @@ final class IncomingEntries {
     /** So many entries may be on their way to the disk before others are brought by a thread. */
     private static final int UNWRITTEN_MAX = 1_024;
 
+    /** A leader retries as soon as a request has failed, so a refusal is held back this long. */
+    private static final Executor AFTER_A_PAUSE =
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS, Runnable::run);
+
     private final RaftServer server;
     private final Executor waiting;
     private final SilentLeaders leaders;
+    private final DiskWatch disk;
     private final Map<RaftGroupId, Intake> intakes = new HashMap<>();
 
     /**
@@ -67,10 +81,11 @@ final class IncomingEntries {
      * @param waiting runs what may wait for an election; one thread for each group must be free
      * @param leaders told of each request
      */
-    IncomingEntries(RaftServer server, Executor waiting, SilentLeaders leaders) {
+    IncomingEntries(RaftServer server, Executor waiting, SilentLeaders leaders, DiskWatch disk) {
         this.server = server;
         this.waiting = waiting;
         this.leaders = leaders;
+        this.disk = disk;
     }
 
     /** Whether a group takes entries; any thread. */
@@ -105,10 +120,36 @@ final class IncomingEntries {
                     RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
             RaftServer.Division member = server.getDivision(group);
             leaders.heard(group);
+            if (disk.stalled()) {
+                return refuseSlowly(DiskWatch.refusal());
+            }
             return intakes.computeIfAbsent(group, id -> new Intake()).take(member, request);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    private static <T> CompletableFuture<T> refuseSlowly(Throwable reason) {
+        CompletableFuture<T> refusal = new CompletableFuture<>();
+        AFTER_A_PAUSE.execute(() -> refusal.completeExceptionally(reason));
+        return refusal;
+    }
+
+    /**
+     * Another thread is about to handle a call that may hold the group's lock during an fsync.
+     *
+     * @return to be run when the call has ended, on any thread
+     */
+    Runnable expectLock(RaftRpcRequestProto call) {
+        Intake intake =
+                LostLeaders.hasIds(call)
+                        ? intakes.get(RaftGroupId.valueOf(call.getRaftGroupId().getId()))
+                        : null;
+        if (intake == null) {
+            return () -> {}; // a group's first request is never taken on the event loop
+        }
+        intake.lockHolders.incrementAndGet();
+        return intake.lockHolders::decrementAndGet;
     }
 
     /** A snapshot took the place of the group's log; what was still to be written never will be. */
@@ -131,19 +172,29 @@ final class IncomingEntries {
         /** Entries on their way to the disk. */
         private AtomicInteger unwritten = new AtomicInteger();
 
+        /** Calls on other threads that may hold the group's lock. */
+        private final AtomicInteger lockHolders = new AtomicInteger();
+
+        /** The latest term that is known to survive a power loss. */
+        private volatile long durableTerm = -1;
+
+        private final FailingAppends failures = new FailingAppends();
+
         @SuppressWarnings("FutureReturnValueIgnored") // the nested ones are composed here
         CompletableFuture<AppendEntriesReplyProto> take(
                 RaftServer.Division member, AppendEntriesRequestProto request) {
             int entries = request.getEntriesCount();
             boolean waitsForNobody =
                     handedOver.isDone()
+                            && lockHolders.get() == 0
+                            && durableTerm == request.getLeaderTerm()
                             && follows(member, request)
                             && (entries == 0 || unwritten.get() + entries <= UNWRITTEN_MAX);
             CompletableFuture<CompletableFuture<AppendEntriesReplyProto>> handing =
                     waitsForNobody
                             ? CompletableFuture.completedFuture(handOver(member, request))
                             : handedOver.handleAsync(
-                                    (done, refused) -> handOver(member, request), waiting);
+                                    (done, refused) -> handOverDurably(member, request), waiting);
             handedOver = handing;
             CompletableFuture<AppendEntriesReplyProto> answer = handing.thenCompose(a -> a);
             if (entries == 0) {
@@ -156,10 +207,62 @@ final class IncomingEntries {
             CompletableFuture<Void> all = CompletableFuture.allOf(written, ended);
             written = all;
             return answer.thenCompose(
-                    reply ->
-                            reply.getResult() == AppendResult.SUCCESS
-                                    ? all.thenApply(done -> checked(member, reply))
-                                    : answer);
+                            reply ->
+                                    reply.getResult() == AppendResult.SUCCESS
+                                            ? all.thenApply(
+                                                    done -> succeeded(checked(member, reply)))
+                                            : answer)
+                    .exceptionallyCompose(failure -> failed(member, request, failure));
+        }
+
+        /** Like {@link #handOver}, and makes the leader's term durable before any answer. */
+        private CompletableFuture<AppendEntriesReplyProto> handOverDurably(
+                RaftServer.Division member, AppendEntriesRequestProto request) {
+            CompletableFuture<AppendEntriesReplyProto> answer = handOver(member, request);
+            long term = request.getLeaderTerm();
+            if (term > durableTerm
+                    && term <= member.getInfo().getCurrentTerm()
+                    && !answer.isCompletedExceptionally()) {
+                try {
+                    DurableVotes.forceTerm(member, term, disk);
+                } catch (IOException e) {
+                    // The entries are queued for the log, and later answers must wait for them.
+                    return answer.thenCompose(reply -> CompletableFuture.failedFuture(e));
+                }
+                durableTerm = term;
+            }
+            return answer;
+        }
+
+        private AppendEntriesReplyProto succeeded(AppendEntriesReplyProto reply) {
+            failures.succeeded();
+            return reply;
+        }
+
+        private CompletableFuture<AppendEntriesReplyProto> failed(
+                RaftServer.Division member, AppendEntriesRequestProto request, Throwable failure) {
+            RaftGroupId group = member.getMemberId().getGroupId();
+            RaftPeerId leader = member.getInfo().getLeaderId();
+            if (!ready.contains(group)
+                    || leader == null
+                    || !leader.toByteString().equals(request.getServerRequest().getRequestorId())
+                    || !follows(member, request)) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            if (failures.failed(System.nanoTime())) {
+                disk.fail(
+                        new StartupException(
+                                StartupException.EXIT_FAILURE,
+                                "the log of "
+                                        + group
+                                        + " has rejected all entries for "
+                                        + FailingAppends.SECONDS_MAX
+                                        + " seconds ("
+                                        + JavaUtils.unwrapCompletionException(failure).getMessage()
+                                        + "); start this node again, and replace it if the error returns",
+                                failure));
+            }
+            return refuseSlowly(failure);
         }
     }
 
@@ -176,8 +279,8 @@ final class IncomingEntries {
                 throw new ServerNotReadyException(member.getMemberId() + " is starting or closing");
             }
             return ((RaftServerAsynchronousProtocol) member).appendEntriesAsync(request);
-        } catch (IOException e) {
-            throw new CompletionException(e);
+        } catch (IOException | RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
         }
     }
 

@@ -107,8 +107,12 @@ final class LostLeaders {
         return sources.containsKey(group.toByteString());
     }
 
-    /** A peer's connection to this node has ended. On its event loop. */
-    void ended(Channel channel) {
+    /**
+     * A peer's connection to this node has ended. On its event loop.
+     *
+     * @param mayStand whether this node is able to lead
+     */
+    void ended(Channel channel, boolean mayStand) {
         Map<RaftPeerId, List<RaftGroupId>> lost = new HashMap<>();
         sources.forEach(
                 (group, source) -> {
@@ -118,7 +122,9 @@ final class LostLeaders {
                                 .add(RaftGroupId.valueOf(group));
                     }
                 });
-        lost.forEach((leader, groups) -> look(channel.eventLoop(), leader, groups, 0));
+        if (mayStand) {
+            lost.forEach((leader, groups) -> look(channel.eventLoop(), leader, groups, 0));
+        }
     }
 
     /** Has another thread look whether the leader's process has ended, and looks again if not. */

@@ -34,7 +34,7 @@ import java.util.concurrent.RejectedExecutionException;
 /**
  * Hands a peer's calls to Ratis and sends what it answers. Entries go in on the event loop, in the
  * order they came, and are answered once they are on the disk; what writes files or waits goes to
- * the blocking threads.
+ * other threads. While the disk is stalled, all calls that need it are refused.
  */
 final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
@@ -42,6 +42,8 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private final RaftServer server;
     private final PeerPort port;
     private final Executor blocking;
+    private final Executor writing;
+    private final DiskWatch disk;
     private final Heirs heirs;
     private final LostLeaders leaders;
     private final SilentLeaders silent;
@@ -52,6 +54,8 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
             RaftServer server,
             PeerPort port,
             Executor blocking,
+            Executor writing,
+            DiskWatch disk,
             Heirs heirs,
             LostLeaders leaders,
             SilentLeaders silent,
@@ -60,6 +64,8 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
         this.server = server;
         this.port = port;
         this.blocking = blocking;
+        this.writing = writing;
+        this.disk = disk;
         this.heirs = heirs;
         this.leaders = leaders;
         this.silent = silent;
@@ -92,33 +98,32 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 if (request.getPreVote() && LostLeaders.hasIds(request.getServerRequest())) {
                     heirs.told(request);
                 }
-                whenHeard(
+                runWriting(
+                        context,
+                        call,
+                        number,
                         request.getServerRequest(),
-                        () -> run(context, call, number, () -> vote(request, context.executor())));
+                        () -> vote(request, context.executor()));
             }
             case INSTALL_SNAPSHOT -> {
                 InstallSnapshotRequestProto request =
                         InstallSnapshotRequestProto.parseFrom(message);
-                whenHeard(
+                runWriting(
+                        context,
+                        call,
+                        number,
                         request.getServerRequest(),
-                        () ->
-                                run(
-                                        context,
-                                        call,
-                                        number,
-                                        () -> install(request, context.executor())));
+                        () -> install(request, context.executor()));
             }
             case START_LEADER_ELECTION -> {
                 StartLeaderElectionRequestProto request =
                         StartLeaderElectionRequestProto.parseFrom(message);
-                whenHeard(
+                runWriting(
+                        context,
+                        call,
+                        number,
                         request.getServerRequest(),
-                        () ->
-                                run(
-                                        context,
-                                        call,
-                                        number,
-                                        () -> server.startLeaderElection(request)));
+                        () -> server.startLeaderElection(request));
             }
             case CLIENT_REQUEST -> {
                 RaftClientRequestProto request = RaftClientRequestProto.parseFrom(message);
@@ -162,8 +167,25 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
                                         new IOException("this node was starting")));
     }
 
-    private void whenHeard(RaftRpcRequestProto from, Runnable work) {
-        var unused = port.heard(from.getRequestorId()).thenRun(work);
+    /** Runs a call for which Ratis may fsync while it holds the group's lock. */
+    private void runWriting(
+            ChannelHandlerContext context,
+            PeerCall call,
+            long number,
+            RaftRpcRequestProto from,
+            Work work) {
+        if (disk.stalled()) {
+            answer(context, call, number, CompletableFuture.failedFuture(DiskWatch.refusal()));
+            return;
+        }
+        Runnable unlock = entries.expectLock(from);
+        answer(
+                context,
+                call,
+                number,
+                port.heard(from.getRequestorId())
+                        .thenCompose(heard -> submit(writing, work))
+                        .whenComplete((reply, failure) -> unlock.run()));
     }
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request, Executor loop)
@@ -172,7 +194,7 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
         RequestVoteReplyProto reply =
                 rivals.answer(server.getDivision(group), request, server.requestVote(request));
-        DurableVotes.force(server, request);
+        DurableVotes.force(server, request, disk);
         if (reply.getServerReply().getSuccess()) {
             loop.execute(() -> silent.agreed(group));
         }
@@ -197,15 +219,19 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
         if (reply.getResult() == InstallSnapshotResult.SUCCESS
                 && request.getSnapshotChunk().getDone()) {
             loop.execute(() -> entries.logReplaced(group));
+            DurableVotes.forceTerm(server.getDivision(group), request.getLeaderTerm(), disk);
         }
         return reply;
     }
 
     private void run(ChannelHandlerContext context, PeerCall call, long number, Work work) {
+        answer(context, call, number, submit(blocking, work));
+    }
+
+    private static CompletableFuture<MessageLite> submit(Executor threads, Work work) {
         CompletableFuture<MessageLite> reply = new CompletableFuture<>();
-        answer(context, call, number, reply);
         try {
-            blocking.execute(
+            threads.execute(
                     () -> {
                         try {
                             reply.complete(work.run());
@@ -216,6 +242,7 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
         } catch (RejectedExecutionException e) {
             reply.completeExceptionally(new IOException("too many calls wait", e));
         }
+        return reply;
     }
 
     private static void answer(
@@ -247,7 +274,7 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        leaders.ended(context.channel());
+        leaders.ended(context.channel(), !disk.stalled());
         context.fireChannelInactive();
     }
 

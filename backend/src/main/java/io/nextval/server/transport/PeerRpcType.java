@@ -39,6 +39,11 @@ public final class PeerRpcType implements RpcType {
         return ((PeerService) server.getServerRpc()).loop();
     }
 
+    /** The state of a server's disk. */
+    public static DiskWatch disk(RaftServer server) {
+        return ((PeerService) server.getServerRpc()).disk();
+    }
+
     /** Lets a group of a server take entries, once it has started. */
     public static void takeEntries(RaftServer server, RaftGroupId group) {
         ((PeerService) server.getServerRpc()).opened(group);

@@ -60,9 +60,12 @@ final class PeerService implements RaftServerRpc {
     private final PeerPort port;
     private final long timeoutMillis;
     private final EventLoopGroup loops = EventLoops.of("peer-io", 1);
-    private final ThreadPoolExecutor blocking;
+    private final ThreadPoolExecutor blocking = pool("peer-call");
 
-    /** At most one a group is busy. Not with the others, whose calls may wait for this one. */
+    /** For votes, elections and snapshots, so that a hung disk leaves the other threads free. */
+    private final ThreadPoolExecutor writing = pool("peer-write");
+
+    /** At most two a group are busy. Not with the others, whose calls may wait for this one. */
     private final ExecutorService waiting =
             Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term", true));
 
@@ -74,6 +77,8 @@ final class PeerService implements RaftServerRpc {
     private final Rivals rivals = new Rivals();
     private final CutOffLeads leads;
     private final IncomingEntries entries;
+    private final DiskWatch disk;
+    private final StalledLogs logs;
 
     PeerService(RaftServer server, RpcType type, ServerTls tls, PeerPort port) {
         this.server = server;
@@ -83,20 +88,29 @@ final class PeerService implements RaftServerRpc {
         this.timeoutMillis =
                 RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
                         .toLong(TimeUnit.MILLISECONDS);
-        this.blocking =
+        disk =
+                new DiskWatch(
+                        RaftServerConfigKeys.storageDir(server.getProperties()).get(0).toPath());
+        heirs = new Heirs(server, writing, this::connection);
+        leaders = new LostLeaders(server, blocking, heirs, peers::get);
+        silent = new SilentLeaders(server, writing, this::connection);
+        StepDown stepDown = new StepDown(server, waiting);
+        leads = new CutOffLeads(server, stepDown);
+        logs = new StalledLogs(server, disk, stepDown);
+        entries = new IncomingEntries(server, waiting, silent, disk);
+    }
+
+    private static ThreadPoolExecutor pool(String name) {
+        ThreadPoolExecutor pool =
                 new ThreadPoolExecutor(
                         BLOCKING_THREADS,
                         BLOCKING_THREADS,
                         10,
                         TimeUnit.SECONDS,
                         new LinkedBlockingQueue<>(BLOCKING_CALLS_MAX),
-                        new DefaultThreadFactory("peer-call", true));
-        blocking.allowCoreThreadTimeOut(true);
-        heirs = new Heirs(server, blocking, this::connection);
-        leaders = new LostLeaders(server, blocking, heirs, peers::get);
-        silent = new SilentLeaders(server, blocking, this::connection);
-        leads = new CutOffLeads(server, blocking);
-        entries = new IncomingEntries(server, waiting, silent);
+                        new DefaultThreadFactory(name, true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     @Override
@@ -121,13 +135,8 @@ final class PeerService implements RaftServerRpc {
                                             .addLast(new PrefaceCheck())
                                             .addLast(
                                                     new PeerRequestHandler(
-                                                            server,
-                                                            port,
-                                                            blocking(),
-                                                            heirs,
-                                                            leaders,
-                                                            silent,
-                                                            rivals,
+                                                            server, port, blocking, writing, disk,
+                                                            heirs, leaders, silent, rivals,
                                                             entries));
                                 }
                             })
@@ -139,30 +148,34 @@ final class PeerService implements RaftServerRpc {
                             SilentLeaders.LOOK_MILLIS,
                             SilentLeaders.LOOK_MILLIS,
                             TimeUnit.MILLISECONDS);
+            disk.start();
         } catch (RuntimeException e) {
             throw new IOException(port.address() + " can not be listened to", e);
         }
     }
 
     private void look() {
-        silent.look();
+        logs.look();
+        if (!disk.stalled()) {
+            silent.look();
+        }
         leads.look();
     }
 
     /** A group has started; any thread. */
     void opened(RaftGroupId group) {
         entries.begin(group);
-        loops.execute(() -> leads.opened(group));
+        loops.execute(
+                () -> {
+                    leads.opened(group);
+                    logs.opened(group);
+                });
     }
 
     private void encrypt(ChannelPipeline pipeline) {
         if (tls.mutualBetweenNodes()) {
             pipeline.addLast(tls.fromPeer());
         }
-    }
-
-    private ExecutorService blocking() {
-        return blocking;
     }
 
     @Override
@@ -200,6 +213,14 @@ final class PeerService implements RaftServerRpc {
     /** Whether the leader that was heard of last in a group is still connected; any thread. */
     boolean connected(RaftGroupId group) {
         return leaders.connected(group);
+    }
+
+    DiskWatch disk() {
+        return disk;
+    }
+
+    StalledLogs logs() {
+        return logs;
     }
 
     IncomingEntries entries() {
@@ -243,7 +264,10 @@ final class PeerService implements RaftServerRpc {
      */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        DurableVotes.force(server, request);
+        if (disk.stalled()) {
+            throw new IOException("this node does not stand for election: its disk is overdue");
+        }
+        DurableVotes.force(server, request, disk);
         RequestVoteReplyProto reply =
                 ask(
                         PeerCall.REQUEST_VOTE,
@@ -301,7 +325,9 @@ final class PeerService implements RaftServerRpc {
     @Override
     public void close() throws IOException {
         connections.values().forEach(PeerConnection::close);
+        disk.close();
         blocking.shutdown();
+        writing.shutdown();
         waiting.shutdown();
         var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         try {

@@ -108,6 +108,7 @@ final class PipelinedAppender extends LogAppenderBase {
         PeerService service = (PeerService) server.getRaftServer().getServerRpc();
         this.connection = service.connection(follower.getPeer());
         this.timeoutMillis = service.timeoutMillis();
+        service.logs().replicates(server.getMemberId().getGroupId(), follower);
     }
 
     @Override

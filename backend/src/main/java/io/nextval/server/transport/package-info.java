@@ -22,13 +22,17 @@
  * <p><b>What is on the disk.</b> When a leader repeats entries, Ratis' follower finds them in its
  * memory and says that it has them, though its disk may stand still. And it renames the file with a
  * new vote into place without syncing the folder, so that a loss of power could take the vote back.
- * So a yes to entries waits for the disk here, and a vote for its folder.
+ * So a yes to entries waits for the disk here, and a term or a vote for the fsync of its directory.
  *
  * <p><b>Lost leaders.</b> Ratis alone may take two random timeouts to notice one, and then waits
  * for its vote too. So followers are made to stand for election here: at once when the leader's
  * port refuses connections, those with the newest log first, since one that lacks an entry is
  * refused and then waits for seconds; and after two seconds of silence that a majority hears. A
  * leader that has no majority for as long gives up, so that its callers go elsewhere.
+ *
+ * <p><b>Hung disks.</b> While {@link io.nextval.server.transport.DiskWatch} finds the disk stalled,
+ * this node refuses entries, votes and snapshots, stands in no election, and passes on the groups
+ * that it leads ({@link io.nextval.server.transport.StalledLogs}). To its peers it is down.
  */
 @NullMarked
 package io.nextval.server.transport;

@@ -100,6 +100,10 @@ final class LiveFollower implements Closeable {
         return storage.resolve(group.getUuid().toString());
     }
 
+    DiskWatch disk() {
+        return PeerRpcType.disk(server);
+    }
+
     void logFailed() {
         PeerRpcType.logFailed(server, group);
     }

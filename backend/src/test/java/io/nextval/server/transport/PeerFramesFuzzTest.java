@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -131,6 +132,7 @@ class PeerFramesFuzzTest {
         Heirs heirs = new Heirs(server, Runnable::run, peer -> null);
         LostLeaders leaders = new LostLeaders(server, Runnable::run, heirs, id -> null);
         SilentLeaders silent = new SilentLeaders(server, Runnable::run, peer -> null);
+        DiskWatch disk = new DiskWatch(Path.of("never-started"));
         EmbeddedChannel channel =
                 new EmbeddedChannel(
                         new PrefaceCheck(),
@@ -138,11 +140,13 @@ class PeerFramesFuzzTest {
                                 server,
                                 port,
                                 Runnable::run,
+                                Runnable::run,
+                                disk,
                                 heirs,
                                 leaders,
                                 silent,
                                 new Rivals(),
-                                new IncomingEntries(server, Runnable::run, silent)));
+                                new IncomingEntries(server, Runnable::run, silent, disk)));
         for (int at = 1; at < input.length && channel.isOpen(); at += piece) {
             int length = Math.min(piece, input.length - at);
             channel.writeInbound(Unpooled.wrappedBuffer(input, at, length));

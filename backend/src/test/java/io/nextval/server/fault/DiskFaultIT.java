@@ -1,0 +1,241 @@
+package io.nextval.server.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.nextval.server.harness.Clusters;
+import io.nextval.server.harness.FaultyMachine;
+import io.nextval.server.harness.FaultyMachine.Disk;
+import io.nextval.server.harness.Health;
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.Sql;
+import io.nextval.server.harness.TestCluster;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Disks that hang, are slow, fail or fill up under running nodes. */
+@Timeout(240)
+@Tag("thorough")
+class DiskFaultIT {
+    private static final Duration WAIT_MAX = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final String OVERDUE = "is overdue; this node leaves its groups";
+    private static final int EXIT_DATA = 3;
+
+    @RegisterExtension final Clusters clusters = new Clusters();
+
+    private final Map<NodeProcess, FaultyMachine> machines = new HashMap<>();
+
+    @Test
+    void aLeaderWithAHungDiskGivesUpItsGroupsUntilTheDiskAnswers() throws Exception {
+        TestCluster cluster = start(3);
+        cluster.awaitLeadersWhereTheyBelong();
+        NodeProcess sick = cluster.leaderOf(cluster.groupOf("orders"));
+        List<NodeProcess> healthy = others(cluster, sick);
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            callers.jdbc(cluster.url(List.of(sick)));
+            for (NodeProcess node : List.of(sick, healthy.get(0))) {
+                callers.postgres(node);
+                callers.http(node);
+            }
+            callers.awaitAnswers(20);
+            callers.forgetWaits();
+
+            machine(sick).disk(Disk.HUNG);
+            await().atMost(PATIENCE).until(() -> machine(sick).diskHits() > 0);
+            callers.awaitAnswers(20);
+            callers.assertWaitedAtMost(WAIT_MAX);
+
+            // A new client of the sick node needs the catalog, which that node cannot read.
+            String url = cluster.url(List.of(sick)) + "?applicationName=late";
+            long begin = System.nanoTime();
+            Sql.execute(url, "CREATE SEQUENCE late");
+            assertThat(Sql.next(url, "late")).isEqualTo(1);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(WAIT_MAX);
+
+            // Longer than the balancer and the election timeouts take to act.
+            await("the other nodes lead all groups")
+                    .during(Duration.ofSeconds(5))
+                    .atMost(PATIENCE)
+                    .until(() -> leadAllGroups(cluster, healthy));
+            assertThat(Health.of(sick).status()).isEqualTo(503);
+            for (NodeProcess node : healthy) {
+                await().atMost(PATIENCE).until(() -> Health.of(node).status() == 200);
+            }
+
+            machine(sick).disk(Disk.HEALTHY);
+            cluster.awaitLeadersWhereTheyBelong();
+            callers.awaitAnswers(20);
+            callers.assertWaitedAtMost(WAIT_MAX);
+        }
+        await().atMost(PATIENCE).until(() -> Health.of(sick).status() == 200);
+        assertThat(sick.errors()).containsOnlyOnce(OVERDUE).contains("the disk answers again");
+    }
+
+    @Test
+    void slowDisksKeepServingAndSoDoDisksThatAllHangAndRecover() throws Exception {
+        TestCluster cluster = start(3);
+        cluster.awaitLeadersWhereTheyBelong();
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            callers.awaitAnswers(20);
+
+            machines.values().forEach(machine -> machine.disk(Disk.SLOW));
+            callers.awaitAnswers(6);
+            callers.assertWaitedAtMost(WAIT_MAX);
+            assertThat(cluster.nodes()).noneMatch(node -> node.errors().contains(OVERDUE));
+
+            machines.values().forEach(machine -> machine.disk(Disk.HUNG));
+            await().during(Duration.ofSeconds(3))
+                    .atMost(PATIENCE)
+                    .until(
+                            () ->
+                                    cluster.nodes().stream()
+                                            .allMatch(n -> n.errors().contains(OVERDUE)));
+            machines.values().forEach(machine -> machine.disk(Disk.HEALTHY));
+            callers.awaitAnswers(20);
+        }
+    }
+
+    @Test
+    void aLeaderWhoseDiskFailsOrIsFullStopsAndStartsAgainAfterTheRepair() throws Exception {
+        TestCluster cluster = start(3);
+        int group = cluster.groupOf("orders");
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            for (Disk fault : List.of(Disk.FAILING, Disk.FULL)) {
+                callers.awaitAnswers(20);
+                callers.forgetWaits();
+                NodeProcess sick = cluster.leaderOf(group);
+                machine(sick).disk(fault);
+                assertStopsForItsDisk(sick);
+                callers.awaitAnswers(20);
+                callers.assertWaitedAtMost(WAIT_MAX);
+
+                sick.start();
+                assertStopsForItsDisk(sick);
+                machine(sick).disk(Disk.HEALTHY);
+                cluster.restart(sick);
+                await().atMost(PATIENCE).until(() -> Health.of(sick).status() == 200);
+            }
+        }
+    }
+
+    @Test
+    void aSingleNodeServesFromASlowDiskAndAfterAHang() throws Exception {
+        TestCluster cluster = start(1);
+        NodeProcess node = cluster.nodes().get(0);
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            machine(node).disk(Disk.SLOW);
+            callers.awaitAnswers(4);
+            assertThat(node.errors()).doesNotContain(OVERDUE);
+
+            machine(node).disk(Disk.HUNG);
+            await().atMost(PATIENCE).until(() -> node.errors().contains(OVERDUE));
+            machine(node).disk(Disk.HEALTHY);
+            callers.awaitAnswers(20);
+        }
+        assertThat(node.errors()).doesNotContain("not leading any more");
+    }
+
+    /**
+     * Linux marks the pages of a failed fsync as clean: reads return them until the power is lost,
+     * and no later fsync writes them. A hard link keeps hold of the file with those pages, so that
+     * the test can lose them.
+     */
+    @Test
+    void anEntryWhoseFsyncFailedIsWrittenAgainBeforeItIsServed() throws Exception {
+        TestCluster cluster = start(1);
+        NodeProcess node = cluster.nodes().get(0);
+        Map<Path, byte[]> durable = new HashMap<>();
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            Sql.next(cluster.url(), "orders");
+            Path links = clusters.newFolder();
+            for (Path segment : openSegments(node)) {
+                Path link = Files.createLink(links.resolve("segment" + durable.size()), segment);
+                durable.put(link, Files.readAllBytes(link));
+            }
+            machine(node).disk(Disk.FAILING);
+            callers.jdbc(cluster.url());
+            assertStopsForItsDisk(node);
+        }
+        Map<Path, byte[]> cached = new HashMap<>();
+        for (Path link : durable.keySet()) {
+            cached.put(link, Files.readAllBytes(link));
+        }
+        machine(node).disk(Disk.HEALTHY);
+        cluster.restart(node);
+        long served = Sql.next(cluster.url(), "orders");
+        node.kill();
+
+        int lostBytes = 0;
+        for (Map.Entry<Path, byte[]> file : durable.entrySet()) {
+            byte[] unsynced = cached.getOrDefault(file.getKey(), new byte[0]);
+            int from = Arrays.mismatch(file.getValue(), unsynced);
+            if (from >= 0 && from < unsynced.length) {
+                try (FileChannel channel =
+                        FileChannel.open(file.getKey(), StandardOpenOption.WRITE)) {
+                    lostBytes += channel.write(ByteBuffer.allocate(unsynced.length - from), from);
+                }
+            }
+        }
+        assertThat(lostBytes).as("bytes whose fsync failed").isPositive();
+        cluster.restart(node);
+        assertThat(Sql.next(cluster.url(), "orders")).isGreaterThan(served);
+    }
+
+    private static List<Path> openSegments(NodeProcess node) throws Exception {
+        try (Stream<Path> files = Files.walk(node.address().data())) {
+            return files.filter(file -> file.toString().contains("log_inprogress_")).toList();
+        }
+    }
+
+    private static void assertStopsForItsDisk(NodeProcess node) {
+        assertThat(node.awaitExit(PATIENCE)).as(node.errors()).isEqualTo(EXIT_DATA);
+        assertThat(node.errors())
+                .contains("can not be written", "free or repair the disk")
+                .doesNotContain("\tat ");
+    }
+
+    private static boolean leadAllGroups(TestCluster cluster, List<NodeProcess> nodes) {
+        return IntStream.rangeClosed(0, cluster.nodes().size())
+                .allMatch(group -> cluster.findLeader(group).filter(nodes::contains).isPresent());
+    }
+
+    private static List<NodeProcess> others(TestCluster cluster, NodeProcess node) {
+        return cluster.nodes().stream().filter(other -> !other.equals(node)).toList();
+    }
+
+    private FaultyMachine machine(NodeProcess node) {
+        return machines.computeIfAbsent(node, n -> FaultyMachine.attach(n, clusters.newFolder()));
+    }
+
+    private TestCluster start(int size) throws SQLException {
+        assumeTrue(FaultyMachine.isPossible(), "no C compiler");
+        TestCluster cluster = clusters.prepare(size, "--postgres=127.0.0.1:0");
+        cluster.nodes().forEach(this::machine);
+        cluster.restartAll();
+        Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
+        return cluster;
+    }
+}
