@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,11 +31,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Has the members of the groups follow the catalog, which says who belongs to the cluster: the
  * leader of a group adds, promotes and removes nodes there, one step after the other, by {@link
- * GroupLayout}. Each node keeps the addresses of the others, and ends when it was removed.
+ * GroupLayout}, and replaces dead voters by {@link VoterReplacement}. Each node keeps the addresses of the others, and ends when it was removed.
  *
  * <p>All that must survive is in the logs. Whoever leads looks what the next step is and asks for
  * it, as often as it takes, so it does not matter when a node dies.
@@ -63,6 +65,11 @@ final class Members implements AutoCloseable {
 
     /** Where the nodes are, as the catalog said last. */
     private @Nullable Map<String, HostPort> told;
+
+    /** What this node has observed of its peers since it began to lead a group. */
+    private record Leadership(long sinceNanos, FailureDetector detector) {}
+
+    private final Map<Integer, Leadership> leaderships = new HashMap<>();
 
     private long askNotBefore = System.nanoTime();
 
@@ -131,6 +138,9 @@ final class Members implements AutoCloseable {
                     LOG.info("group {}: learning from here on", member.group());
                     raft.reopen(member);
                 }
+                if (member.leading()) {
+                    observe(member);
+                }
             }
             // Nodes of the first release can not: they end, or meet commands that they do not know.
             boolean allCanLearn = catalog.state().knowsMembers();
@@ -187,14 +197,46 @@ final class Members implements AutoCloseable {
         if (!now.settled() || !plan.formed()) {
             return null;
         }
-        return GroupLayout.next(
-                now,
-                identity.peerId(),
-                wanted(member, plan),
-                staying(member, plan),
-                peer ->
-                        raft.caughtUp(member, PeerIds.node(peer))
-                                && (now.members().contains(peer) || mayVote(member, peer, plan)));
+        List<String> wanted = wanted(member, plan);
+        List<String> staying = staying(member, plan);
+        FailureDetector detector = detector(member);
+        // A node on probation may fill a vacancy, but may not displace a voter.
+        boolean full = now.members().size() >= wanted.size() && staying.containsAll(now.members());
+        Predicate<String> follows = peer -> follows(member, peer);
+        Predicate<String> eligible =
+                peer -> mayVote(member, peer, plan) && !(full && detector.onProbation(peer));
+        GroupPeers next =
+                GroupLayout.next(
+                        now,
+                        identity.peerId(),
+                        wanted,
+                        staying,
+                        follows.and(eligible.or(now.members()::contains)));
+        return next != null
+                ? next
+                : new VoterReplacement(wanted, plan.nodes(), detector::dead, follows).next(now);
+    }
+
+    private boolean follows(GroupMember member, String peer) {
+        return raft.caughtUp(member, PeerIds.node(peer));
+    }
+
+    private void observe(GroupMember member) {
+        GroupPeers now = member.peers();
+        List<String> peers = new ArrayList<>(now.members());
+        peers.addAll(now.learners());
+        peers.remove(identity.peerId());
+        detector(member).observe(peers, peer -> follows(member, peer), System.nanoTime());
+    }
+
+    private FailureDetector detector(GroupMember member) {
+        long since = member.leadingSinceNanos();
+        Leadership known = leaderships.get(member.group());
+        if (known == null || known.sinceNanos() != since) {
+            known = new Leadership(since, new FailureDetector(FailureDetector.DELAY, System.nanoTime()));
+            leaderships.put(member.group(), known);
+        }
+        return known.detector();
     }
 
     private List<String> wanted(GroupMember member, Plan plan) {
@@ -262,6 +304,16 @@ final class Members implements AutoCloseable {
         GroupPeers now = member.peers();
         GroupPeers next = next(member, plan);
         if (next != null) {
+            for (String voter : now.members()) {
+                if (next.learners().contains(voter) && detector(member).dead(voter)) {
+                    LOG.warn(
+                            "group {}: node {} has not followed the log for {} s and loses its vote;"
+                                    + " start it again, or remove it with ALTER CLUSTER REMOVE NODE",
+                            member.group(),
+                            PeerIds.node(voter),
+                            FailureDetector.DELAY.toSeconds());
+                }
+            }
             LOG.info(
                     "group {}: members {} and learners {} become {} and {}",
                     member.group(),

@@ -39,6 +39,12 @@ public record ClusterReport(
         return Rates.of(seconds);
     }
 
+    /** How many more nodes may fail; not for {@link #EMPTY}. */
+    public FaultTolerance tolerance() {
+        List<String> live = nodes.stream().filter(NodeReport::up).map(NodeReport::id).toList();
+        return FaultTolerance.of(groups.stream().map(GroupReport::members).toList(), live::contains);
+    }
+
     /**
      * A node.
      *

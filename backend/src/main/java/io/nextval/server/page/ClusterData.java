@@ -32,6 +32,7 @@ final class ClusterData {
                         json.field("by", report.by())
                                 .field("version", ServerVersion.current())
                                 .field("user", user)
+                                .field("tolerance", report.tolerance().text())
                                 .array("problems", report.problems(), ClusterData::problem)
                                 .array("nearEnds", nearEnds, ClusterData::nearEnd)
                                 .array("nodes", report.nodes(), ClusterData::node)

@@ -9,6 +9,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 /** With commas; 64-bit values come as text, and stay exact. */
 const digits = value => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 const rate = value => digits(value >= 10 || Number.isInteger(value) ? Math.round(value) : value.toFixed(1));
+const capital = text => text[0].toUpperCase() + text.slice(1);
 const many = (count, thing) => `${digits(count)} ${thing}${count === 1 ? '' : 's'}`;
 
 function duration(nanos) {
@@ -157,11 +158,12 @@ function showVerdict() {
       : ['good', '✓', 'All is well'];
   $('verdict').className = state;
   set($('headline'), `${sign} ${text}`);
+  set($('tolerance'), capital(cluster.tolerance));
   document.title = `${sign} Nextval`;
   const told = troubles.length ? troubles
       : [{text: `${up === 1 ? 'the node answers' : `all ${up} nodes answer`}, every group has a leader`, advice: ''}];
   fill($('problems'), told, () => make('li', '', make('b'), make('span')), (li, problem) => {
-    set(li.children[0], problem.text[0].toUpperCase() + problem.text.slice(1));
+    set(li.children[0], capital(problem.text));
     set(li.children[1], problem.advice ? `: ${problem.advice}` : '');
   });
   set($('seen'), `seen from node ${cluster.by}, version ${cluster.version}`

@@ -54,6 +54,7 @@ class StatusFaultIT {
                                             .doesNotContain("not well"));
             assertThat(status(script, cluster.url(), "--format json"))
                     .contains("\"well\": true, \"problems\": []")
+                    .contains("\"tolerated_failures\": 1")
                     .containsPattern("\"p99_ms\": [0-9]")
                     .hasLineCount(2);
 

@@ -109,6 +109,7 @@ final class PageIT {
     void saysHowTheClusterIsAndWhatToDo() {
         awaitText("#verdict", "public.scarce has numbers for");
         assertThat(browser.text("#verdict")).contains("raise its MAXVALUE");
+        awaitText("#tolerance", "The cluster tolerates 1 more node failure");
         assertThat(browser.text("#nodes thead")).contains("Catalog", "Group 1", "Group 3");
         assertThat(browser.text("#nodes tbody")).contains("n1", "n2", "★ leads", "✓ follows");
         awaitText("#events", "CREATE SEQUENCE public.scarce");

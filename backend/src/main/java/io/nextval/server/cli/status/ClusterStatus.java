@@ -1,5 +1,7 @@
 package io.nextval.server.cli.status;
 
+import io.nextval.server.figures.FaultTolerance;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
@@ -45,6 +47,15 @@ public record ClusterStatus(
     /** True if nothing is the matter. */
     public boolean well() {
         return problems.isEmpty();
+    }
+
+    /** How many more nodes may fail; null if the voters of some group are not known. */
+    public @Nullable FaultTolerance tolerance() {
+        List<List<String>> voters = groups.stream().map(Group::voters).toList();
+        List<String> live = nodes.stream().filter(Node::up).map(Node::id).toList();
+        return voters.isEmpty() || voters.contains(List.<String>of())
+                ? null
+                : FaultTolerance.of(voters, live::contains);
     }
 
     /**
@@ -103,6 +114,14 @@ public record ClusterStatus(
             int id, int slots, String leader, @Nullable BigDecimal numbers, List<Member> members) {
         public Group {
             members = List.copyOf(members);
+        }
+
+        /** Ids of the nodes that vote, the leader included. */
+        List<String> voters() {
+            return members.stream()
+                    .filter(member -> !member.role().equals("learner"))
+                    .map(Member::node)
+                    .toList();
         }
     }
 

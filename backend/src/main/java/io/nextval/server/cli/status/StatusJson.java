@@ -9,6 +9,7 @@ import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.figures.FaultTolerance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,8 @@ public final class StatusJson {
         all.put("groups", status.groups().stream().map(StatusJson::group).toList());
         all.put("ending_sequences", status.endings().stream().map(StatusJson::ending).toList());
         all.put("events", status.events().stream().map(StatusJson::event).toList());
+        FaultTolerance tolerance = status.tolerance();
+        all.put("tolerated_failures", tolerance == null ? null : tolerance.failures());
         return JsonText.of(all);
     }
 

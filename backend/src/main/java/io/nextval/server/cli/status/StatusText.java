@@ -7,6 +7,7 @@ import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.figures.FaultTolerance;
 
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +150,7 @@ public final class StatusText {
         return status.nodes().size() == 2 ? "votes once a third node has joined" : "learning";
     }
 
+    /** The groups, and below them how many more failures the weakest tolerates. */
     List<String> groups() {
         Columns table =
                 new Columns()
@@ -166,11 +168,16 @@ public final class StatusText {
                             catalog ? "catalog" : String.valueOf(group.id()),
                             catalog ? "-" : String.valueOf(group.slots()),
                             group.leader().isEmpty() ? "(none)" : group.leader(),
-                            members(group),
+                            String.join(" ", group.voters()),
                             catalog || numbers == null ? "-" : amount(numbers),
                             behind(group)));
         }
-        return table.lines(width);
+        List<String> lines = new ArrayList<>(table.lines(width));
+        FaultTolerance tolerance = status.tolerance();
+        if (tolerance != null) {
+            lines.addAll(List.of("", tolerance.text()));
+        }
+        return lines;
     }
 
     List<String> endings() {
@@ -184,13 +191,6 @@ public final class StatusText {
                             endsIn == null ? "-" : endsIn));
         }
         return table.lines(width);
-    }
-
-    private static String members(Group group) {
-        return group.members().stream()
-                .filter(member -> !member.role().equals("learner"))
-                .map(Member::node)
-                .collect(Collectors.joining(" "));
     }
 
     /** Who does not go along, and by how much. */

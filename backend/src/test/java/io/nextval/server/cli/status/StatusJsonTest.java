@@ -35,6 +35,7 @@ class StatusJsonTest {
                         "{\"group_id\": 1, \"slots\": 4096, \"leader\": \"n1\","
                                 + " \"numbers_per_second\": 12345.6, \"members\": [{\"node\":"
                                 + " \"n1\", \"role\": \"leader\", \"behind\": 0,"
-                                + " \"behind_seconds\": 0}");
+                                + " \"behind_seconds\": 0}")
+                .endsWith("\"tolerated_failures\": 0}");
     }
 }
