@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -17,14 +18,15 @@ import java.util.concurrent.Callable;
 @Command(
         name = "recover",
         description = {
-            "Make a new cluster of one node from the data folder of a stopped one, when the"
-                    + " majority of its cluster is lost for ever.",
-            "Never use it while a majority is alive, or can come back: both clusters would hand out"
-                    + " the same numbers."
+            "Make a new cluster of one node from the data folder of a stopped one, when a group"
+                    + " has lost its quorum for good.",
+            "Stop and --retire every other surviving node first. Never use it while other nodes run"
+                    + " or can come back: both clusters would hand out the same numbers.",
+            "The steps are in docs/recovery.md."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the folder is that of a new cluster",
+            "0:the folder is that of a new cluster, or is retired",
             "1:nothing was changed: the answer was not yes",
             "2:wrong usage, or nobody to ask and no --yes",
             "3:the folder is in use, damaged, or needs no recovery"
@@ -38,7 +40,7 @@ final class RecoverCommand implements Callable<Integer> {
             names = "--data",
             required = true,
             paramLabel = "DIR",
-            description = "The data folder that is left. The newest, if there are several.")
+            description = "The data directory of a surviving node.")
     private Path data = Path.of("");
 
     @Option(
@@ -48,6 +50,20 @@ final class RecoverCommand implements Callable<Integer> {
                     "How many numbers of each sequence may have been handed out that this folder"
                             + " has not heard of. Default: 1000.")
     private long margin = 1_000;
+
+    @Option(
+            names = "--retire",
+            description =
+                    "Do not recover: mark the directory so that no node starts from it again.")
+    private boolean retire;
+
+    @Option(
+            names = "--with",
+            paramLabel = "DIR",
+            description =
+                    "A copy of the retired directory of another surviving node; once for each."
+                            + " Every group is taken from the newest log.")
+    private List<Path> with = new ArrayList<>();
 
     @Option(names = "--yes", description = "Do not ask.")
     private boolean yes;
@@ -63,39 +79,78 @@ final class RecoverCommand implements Callable<Integer> {
                     StartupException.EXIT_USAGE,
                     "bad value '" + margin + "' for --margin; allowed: 0 or more");
         }
+        if (retire && !with.isEmpty()) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    "--retire and --with are separate steps; see docs/recovery.md");
+        }
+        List<StoppedNode> retired = new ArrayList<>();
         try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
                 streams.out().println("An earlier recovery was interrupted, and is done now.");
                 printNext(node);
                 return 0;
             }
-            return recover(node);
+            if (retire) {
+                return retire(node);
+            }
+            with.forEach(copy -> retired.add(StoppedNode.open(copy)));
+            return recover(node, new Recovery(node, retired, margin));
+        } finally {
+            retired.forEach(StoppedNode::close);
         }
     }
 
-    private int recover(StoppedNode node) throws IOException {
-        Recovery recovery = new Recovery(node, margin);
-        List<String> others = recovery.others();
-        if (others.isEmpty()) {
-            throw new StartupException(
-                    StartupException.EXIT_DATA,
-                    "node "
-                            + node.id()
-                            + " is a cluster of its own, and needs nobody else: "
-                            + start(node));
+    private int retire(StoppedNode node) throws IOException {
+        if (node.alone()) {
+            throw needsNobody(node);
+        }
+        streams.out().println("Node " + node.id() + " of the cluster " + node.clusterId());
+        streams.out().println("This retires " + data + ": no node can start from it again.");
+        if (!yes && !agreed()) {
+            streams.err().println("nextval: nothing was changed");
+            return StartupException.EXIT_FAILURE;
+        }
+        node.retire();
+        streams.out()
+                .println(
+                        "Done. Next: copy the directory to the node that you recover, and name the"
+                                + " copy there with --with.");
+        return 0;
+    }
+
+    private StartupException needsNobody(StoppedNode node) {
+        return new StartupException(
+                StartupException.EXIT_DATA,
+                "node "
+                        + node.id()
+                        + " is a cluster of its own, and needs nobody else: "
+                        + start(node));
+    }
+
+    private static String warning(List<String> lost) {
+        return lost.isEmpty()
+                ? " All other nodes are retired."
+                : " Do it only if "
+                        + String.join(", ", lost)
+                        + " can not come back:\nthe folder does not tell whether a majority"
+                        + " of the cluster is alive, and if one is, both clusters\nhand out"
+                        + " the same numbers. Retire every node that survived, and name it with"
+                        + " --with.";
+    }
+
+    private int recover(StoppedNode node, Recovery recovery) throws IOException {
+        if (recovery.others().isEmpty()) {
+            throw needsNobody(node);
         }
         streams.out().println("Node " + node.id() + " of the cluster " + node.clusterId());
         new RecoveryReport(recovery).print(streams.out());
-        String lost = String.join(", ", others);
         streams.out()
                 .println(
                         "\nThis makes a new cluster of node "
                                 + node.id()
-                                + " alone. Do it only if "
-                                + lost
-                                + " can not come back:\nthe folder does not tell whether a majority"
-                                + " of the cluster is alive, and if one is, both clusters\nhand out"
-                                + " the same numbers.");
+                                + " alone."
+                                + warning(recovery.lost()));
         if (!yes && !agreed()) {
             streams.err().println("nextval: nothing was changed");
             return StartupException.EXIT_FAILURE;

@@ -18,6 +18,9 @@ final class GroupDeparture {
     /** More than any cluster takes. */
     private static final int STEPS_MAX = 1_000;
 
+    private static final String RECOVERY =
+            " If that is impossible, use nextval recover: see docs/recovery.md.";
+
     private final String node;
     private final Departure.Group group;
     private final Departure.Cluster cluster;
@@ -47,13 +50,13 @@ final class GroupDeparture {
         if (now.members().isEmpty()) {
             return new Departure.Blocked(
                     "this node does not have " + name() + " yet", "Try again in a moment.");
+        } else if (spare() < 0) {
+            Departure.Blocked lost = blocked(" has no majority", now.members(), false);
+            return new Departure.Blocked(lost.cause(), lost.remedy() + RECOVERY);
         } else if (!now.settled()) {
             return new Departure.Blocked(
                     name() + " is still changing its members",
                     "Try again soon; if that does not help, start all nodes.");
-        }
-        if (spare() < 0) {
-            return blocked(" has no majority", now.members(), false);
         }
         for (int i = 0; i < STEPS_MAX; i++) {
             GroupPeers next = GroupLayout.step(now, leader(), wanted, staying, this::answers);

@@ -36,7 +36,8 @@ import java.util.function.Predicate;
 /**
  * Has the members of the groups follow the catalog, which says who belongs to the cluster: the
  * leader of a group adds, promotes and removes nodes there, one step after the other, by {@link
- * GroupLayout}, and replaces dead voters by {@link VoterReplacement}. Each node keeps the addresses of the others, and ends when it was removed.
+ * GroupLayout}, and replaces dead voters by {@link VoterReplacement}. Each node keeps the addresses
+ * of the others, and ends when it was removed.
  *
  * <p>All that must survive is in the logs. Whoever leads looks what the next step is and asks for
  * it, as often as it takes, so it does not matter when a node dies.
@@ -233,7 +234,9 @@ final class Members implements AutoCloseable {
         long since = member.leadingSinceNanos();
         Leadership known = leaderships.get(member.group());
         if (known == null || known.sinceNanos() != since) {
-            known = new Leadership(since, new FailureDetector(FailureDetector.DELAY, System.nanoTime()));
+            known =
+                    new Leadership(
+                            since, new FailureDetector(FailureDetector.DELAY, System.nanoTime()));
             leaderships.put(member.group(), known);
         }
         return known.detector();

@@ -32,6 +32,7 @@ public final class StoppedNode implements AutoCloseable {
     private static final String LOST = "lost-cluster-";
     private static final String IDENTITY = "node.properties";
     private static final String RAFT = "raft";
+    private static final String RETIRED = "was retired by nextval recover";
 
     private final DataFolder folder;
     private final NodeIdentity identity;
@@ -111,6 +112,32 @@ public final class StoppedNode implements AutoCloseable {
     /** Where the groups are. */
     public Path raft() {
         return folder.raft();
+    }
+
+    /** Whether the node knows of no other node. */
+    public boolean alone() {
+        return identity.peers().size() < 2;
+    }
+
+    /**
+     * Durably marks the directory so that no server starts from it again.
+     *
+     * @throws StartupException if it cannot be written
+     */
+    public void retire() {
+        folder.refuse(
+                identity,
+                "the data directory of node "
+                        + id()
+                        + " "
+                        + RETIRED
+                        + ", and serving from it could issue numbers twice. Start the node with an"
+                        + " empty directory and --join, see docs/recovery.md");
+    }
+
+    /** Whether {@link #retire} marked this directory, or the one that it is a copy of. */
+    public boolean retired() {
+        return folder.refusal(identity).contains(RETIRED);
     }
 
     /** Writes the groups of a new cluster. */

@@ -106,7 +106,9 @@ final class Ailments {
                     name,
                     name + " has no leader",
                     "more than half of its members must run and reach each other: "
-                            + String.join(", ", group.members()));
+                            + String.join(", ", group.members())
+                            + "; if too many are lost for good, use nextval recover: see"
+                            + " docs/recovery.md");
             return;
         }
         for (NodeReport node : nodes) {

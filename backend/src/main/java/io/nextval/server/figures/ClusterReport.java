@@ -42,7 +42,8 @@ public record ClusterReport(
     /** How many more nodes may fail; not for {@link #EMPTY}. */
     public FaultTolerance tolerance() {
         List<String> live = nodes.stream().filter(NodeReport::up).map(NodeReport::id).toList();
-        return FaultTolerance.of(groups.stream().map(GroupReport::members).toList(), live::contains);
+        return FaultTolerance.of(
+                groups.stream().map(GroupReport::members).toList(), live::contains);
     }
 
     /**

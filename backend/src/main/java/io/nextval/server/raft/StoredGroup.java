@@ -20,7 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -49,9 +51,10 @@ public final class StoredGroup {
      * Reads what the group's log says: the state of the newest snapshot, then each entry behind it,
      * whether it was committed or not.
      *
+     * @return the last entry, committed or not
      * @throws IOException if a file can not be read, is damaged, or is missing
      */
-    public void read(Consumer<GroupState> snapshot, Consumer<Batch> entries) throws IOException {
+    public LogEnd read(Consumer<GroupState> snapshot, Consumer<Batch> entries) throws IOException {
         GroupFolder stored = new GroupFolder(folder);
         if (!stored.whole()) {
             throw new IOException("group " + group + " has lost its log, or a part of it");
@@ -59,13 +62,19 @@ public final class StoredGroup {
         SingleFileSnapshotInfo newest = stored.snapshot();
         snapshot.accept(
                 newest == null ? GroupState.empty(group) : SnapshotFiles.read(newest).state());
+        AtomicReference<TermIndex> last =
+                new AtomicReference<>(
+                        newest == null ? TermIndex.valueOf(0, -1) : newest.getTermIndex());
         stored.log()
                 .read(
                         entry -> {
+                            last.set(TermIndex.valueOf(entry));
                             if (entry.hasStateMachineLogEntry()) {
                                 entries.accept(batch(entry));
                             }
                         });
+        TermIndex end = Objects.requireNonNull(last.get());
+        return new LogEnd(end.getTerm(), end.getIndex());
     }
 
     private static Batch batch(LogEntryProto entry) {

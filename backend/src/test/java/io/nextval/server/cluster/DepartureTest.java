@@ -95,7 +95,7 @@ class DepartureTest {
                 .isEqualTo(
                         """
                         Not possible: group 1 has no majority: n4 and n5 do not answer
-                          Start n4 or n5 again.""");
+                          Start n4 or n5 again. If that is impossible, use nextval recover: see docs/recovery.md.""");
     }
 
     @Test

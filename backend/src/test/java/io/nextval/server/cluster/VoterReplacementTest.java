@@ -67,15 +67,19 @@ class VoterReplacementTest {
                     GroupLayout.members(
                             random.nextInt(GROUPS + 1), GROUPS, nodes, 3 + 2 * random.nextInt(3));
             GroupPeers start =
-                    new GroupPeers(sorted(ids.subList(0, 3)), sorted(ids.subList(3, ids.size())), true);
+                    new GroupPeers(
+                            sorted(ids.subList(0, 3)), sorted(ids.subList(3, ids.size())), true);
             Set<String> dead = Set.copyOf(ids.subList(2, 3 + random.nextInt(ids.size() - 2)));
 
             GroupPeers replaced = settle(start, nodes, wanted, dead, random);
 
             assertThat(live(replaced, dead))
                     .as("seed %s: %s without %s", seed, replaced, dead)
-                    .isEqualTo(Math.min(wanted.size(), ids.size() - dead.size()) >= replaced.members().size()
-                            ? replaced.members().size() : ids.size() - dead.size());
+                    .isEqualTo(
+                            Math.min(wanted.size(), ids.size() - dead.size())
+                                            >= replaced.members().size()
+                                    ? replaced.members().size()
+                                    : ids.size() - dead.size());
             if (ids.size() - dead.size() >= wanted.size()) {
                 assertThat(replaced.members()).as("seed %s", seed).hasSameSizeAs(wanted);
             }
@@ -99,15 +103,22 @@ class VoterReplacementTest {
             Collections.shuffle(leaders, random);
             GroupPeers next = null;
             for (int i = 0; next == null && i < leaders.size(); i++) {
-                next = GroupLayout.next(now, leaders.get(i), wanted, ids(nodes), p -> !dead.contains(p));
+                next =
+                        GroupLayout.next(
+                                now, leaders.get(i), wanted, ids(nodes), p -> !dead.contains(p));
                 if (next == null) {
-                    next = new VoterReplacement(wanted, nodes, dead::contains, p -> !dead.contains(p)).next(now);
+                    next =
+                            new VoterReplacement(
+                                            wanted, nodes, dead::contains, p -> !dead.contains(p))
+                                    .next(now);
                 }
             }
             if (next == null) {
                 return now;
             }
-            assertThat(spare(next, dead)).as("%s to %s", now, next).isGreaterThanOrEqualTo(spare(now, dead));
+            assertThat(spare(next, dead))
+                    .as("%s to %s", now, next)
+                    .isGreaterThanOrEqualTo(spare(now, dead));
             assertThat(ids(nodes)).allMatch(next::has);
             now = new GroupPeers(next.members(), next.learners(), true);
         }
@@ -134,9 +145,14 @@ class VoterReplacementTest {
     private static List<KnownNode> nodes(int size) {
         return IntStream.range(0, size)
                 .mapToObj(
-                        i -> new KnownNode(
-                                new NodeRecord("n" + i, new UUID(0, i), "h:1", "h", 2, "h:3"),
-                                false, "zone" + i % 3, false, 1))
+                        i ->
+                                new KnownNode(
+                                        new NodeRecord(
+                                                "n" + i, new UUID(0, i), "h:1", "h", 2, "h:3"),
+                                        false,
+                                        "zone" + i % 3,
+                                        false,
+                                        1))
                 .toList();
     }
 }

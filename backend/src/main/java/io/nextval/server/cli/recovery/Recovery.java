@@ -24,11 +24,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * What a node's folder knows, made ready to go on without the rest of its cluster. Nothing in the
- * folder changes before {@link #write}. One thread.
+ * The newest state that the surviving nodes have of each group, made ready to go on as a cluster of
+ * one of them. No directory changes before {@link #write}. One thread.
  */
 public final class Recovery {
     private final StoppedNode node;
+    private final Map<String, StoppedNode> survivors = new TreeMap<>();
+    private final Map<Integer, String> sources = new TreeMap<>();
     private final List<OfflineGroup> groups = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
     private final Set<String> dropped = new TreeSet<>();
@@ -38,17 +40,20 @@ public final class Recovery {
     private FileTime lastWritten = FileTime.fromMillis(0);
 
     /**
-     * Reads all groups of the folder, and moves its sequences on.
+     * Reads all groups, and moves their sequences on.
      *
-     * @param margin how many numbers of each sequence the folder may not have heard of
-     * @throws StartupException if the folder is damaged
+     * @param node whose directory becomes that of the new cluster
+     * @param retired the other survivors, or copies of their directories; only read
+     * @param margin how many numbers of each sequence none of these nodes may have heard of
+     * @throws StartupException if a directory is damaged, not retired, or of another cluster
      */
-    public Recovery(StoppedNode node, long margin) {
+    public Recovery(StoppedNode node, List<StoppedNode> retired, long margin) {
         this.node = node;
+        retired.forEach(this::addSurvivor);
         List<Replay> replays = new ArrayList<>();
         Map<Long, Boolean> decisions = new HashMap<>();
         for (int group = 0; group < node.groups(); group++) {
-            Replay replay = read(group);
+            Replay replay = newest(group);
             replays.add(replay);
             decisions.putAll(replay.decisions());
             groups.add(new OfflineGroup(replay.state()));
@@ -77,20 +82,52 @@ public final class Recovery {
         moves.sort(Comparator.comparing(Move::name));
     }
 
-    private Replay read(int group) {
-        StoredGroup stored = new StoredGroup(node.raft(), node.clusterId(), group);
+    /** A survivor that could start again could form a quorum, and issue the same numbers. */
+    private void addSurvivor(StoppedNode other) {
+        String problem;
+        if (!other.clusterId().equals(node.clusterId())) {
+            problem = "belongs to another cluster; correct --with";
+        } else if (other.id().equals(node.id()) || survivors.containsKey(other.id())) {
+            problem = "is given twice; give one directory for each node";
+        } else if (!other.retired()) {
+            problem =
+                    "is not retired and could start again; run nextval recover --retire on that"
+                            + " node, then copy its directory again";
+        } else {
+            survivors.put(other.id(), other);
+            return;
+        }
+        throw new StartupException(
+                StartupException.EXIT_DATA,
+                "node " + other.id() + " in " + other.raft().getParent() + " " + problem);
+    }
+
+    /** One node's copy of a group. */
+    private record Copy(String node, Replay replay, FileTime written, boolean hasLog) {}
+
+    private Replay newest(int group) {
+        Copy newest = read(node, group);
+        for (StoppedNode other : survivors.values()) {
+            Copy copy = read(other, group);
+            newest = Replay.isNewer(copy.replay().end(), newest.replay().end()) ? copy : newest;
+        }
+        sources.put(group, newest.node());
+        lastWritten = newest.written().compareTo(lastWritten) > 0 ? newest.written() : lastWritten;
+        if (!newest.hasLog()) {
+            onlySnapshots.put(group, newest.written());
+        }
+        return newest.replay();
+    }
+
+    private static Copy read(StoppedNode from, int group) {
+        StoredGroup stored = new StoredGroup(from.raft(), from.clusterId(), group);
         try {
             FileTime written = stored.lastWritten();
-            lastWritten = written.compareTo(lastWritten) > 0 ? written : lastWritten;
-            Replay replay = Replay.of(stored, group);
-            if (!stored.hasLog()) {
-                onlySnapshots.put(group, written);
-            }
-            return replay;
+            return new Copy(from.id(), Replay.of(stored, group), written, stored.hasLog());
         } catch (IOException | RuntimeException e) {
             throw new StartupException(
                     StartupException.EXIT_DATA,
-                    "group " + group + " in " + node.raft() + " can not be read: " + e.getMessage(),
+                    "group " + group + " in " + from.raft() + " can not be read: " + e.getMessage(),
                     e);
         }
     }
@@ -114,6 +151,16 @@ public final class Recovery {
     /** The other nodes that the cluster had; none if this one was alone. */
     public List<String> others() {
         return others;
+    }
+
+    /** Those of {@link #others} that are not known to be retired. */
+    public List<String> lost() {
+        return others.stream().filter(id -> !survivors.containsKey(id)).toList();
+    }
+
+    /** The node whose log is used, by group; empty if only one directory was read. */
+    Map<Integer, String> sources() {
+        return survivors.isEmpty() ? Map.of() : sources;
     }
 
     /** All sequences, by schema and name. */

@@ -24,6 +24,12 @@ public final class RecoveryReport {
     public void print(PrintWriter out) {
         Instant now = Instant.now();
         out.println("  last entry written  " + written(recovery.lastWritten(), now));
+        recovery.sources()
+                .forEach(
+                        (group, node) ->
+                                out.printf(
+                                        "  %-19s from the log of node %s%n",
+                                        group == 0 ? "catalog" : "group " + group, node));
         List<Move> moves = recovery.moves();
         out.println("  sequences           " + moves.size());
         if (!moves.isEmpty()) {

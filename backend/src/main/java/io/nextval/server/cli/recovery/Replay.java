@@ -2,6 +2,7 @@ package io.nextval.server.cli.recovery;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.raft.LogEnd;
 import io.nextval.server.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceInfo;
@@ -31,6 +32,7 @@ final class Replay {
     private final Map<SequenceName, SequenceInfo> furthest = new HashMap<>();
     private final Map<Long, Boolean> decisions = new HashMap<>();
     private GroupState state;
+    private LogEnd end = LogEnd.NONE;
 
     private Replay(int group) {
         state = GroupState.empty(group);
@@ -43,7 +45,7 @@ final class Replay {
      */
     static Replay of(StoredGroup stored, int group) throws IOException {
         Replay replay = new Replay(group);
-        stored.read(replay::begin, replay::add);
+        replay.end = stored.read(replay::begin, replay::add);
         for (Batch batch : replay.last) {
             if (batch.commands().stream().anyMatch(Replay::mayPutBack)) {
                 replay.remember();
@@ -98,6 +100,18 @@ final class Replay {
         }
         boolean ascending = b.definition().increment() > 0;
         return ascending == (a.lastValue() > b.lastValue());
+    }
+
+    /**
+     * Compares two logs of one group as a Raft election does. Length alone would prefer the
+     * uncommitted entries of a deposed leader to the committed ones of its successor.
+     */
+    static boolean isNewer(LogEnd one, LogEnd other) {
+        return one.term() != other.term() ? one.term() > other.term() : one.index() > other.index();
+    }
+
+    LogEnd end() {
+        return end;
     }
 
     GroupState state() {

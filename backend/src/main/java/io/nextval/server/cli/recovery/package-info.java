@@ -1,10 +1,12 @@
 /**
  * {@code nextval recover}: the folder that is left of a cluster becomes a cluster of one node.
- * {@code Recovery} reads each group by {@code Replay}, has {@code LooseEnds} bring the groups
- * together, moves the sequences on and has the folder exchanged.
+ * {@code Recovery} reads each group by {@code Replay}, from the surviving node that has the newest
+ * log, has {@code LooseEnds} bring the groups together, moves the sequences on and has the folder
+ * exchanged.
  *
  * <p>What is dangerous: numbers that the folder has never heard of. Only the margin stands between
- * them and those that are handed out next.
+ * them and those that are handed out next. And survivors that start again as the old cluster: so
+ * their logs are accepted only from retired directories.
  */
 @NullMarked
 package io.nextval.server.cli.recovery;

@@ -1,0 +1,175 @@
+package io.nextval.server.cli.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.fault.OperatingPage;
+import io.nextval.server.harness.Clusters;
+import io.nextval.server.harness.NextvalScript;
+import io.nextval.server.harness.NodeAddress;
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.Seed;
+import io.nextval.server.harness.Sql;
+import io.nextval.server.harness.TestCluster;
+import io.nextval.server.harness.Voters;
+import io.nextval.server.harness.Workload;
+import io.nextval.server.history.HistoryChecker;
+import io.nextval.server.history.HistoryRecorder;
+import io.nextval.server.history.Report;
+import io.nextval.server.history.SequenceRule;
+import io.nextval.server.history.Violation;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** One group loses its quorum while three of five nodes live; docs/recovery.md is followed. */
+@Timeout(400)
+@Tag("thorough")
+final class LostGroupFaultIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String DATA = "/var/lib/nextval";
+    private static final List<String> SEQUENCES =
+            IntStream.range(0, 6).mapToObj(i -> "s" + i).toList();
+
+    @RegisterExtension final Clusters clusters = new Clusters();
+
+    private final long seed = Seed.next("lost group");
+    private final HistoryRecorder recorder =
+            new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
+
+    @Test
+    void theDocumentedStepsBringBackEverySequenceWithoutReissuingANumber() throws Exception {
+        TestCluster cluster = clusters.start(5, "-Dnextval.raft.groups=2");
+        loseGroupOne(cluster);
+        NodeProcess first = cluster.node("n1");
+        List<NodeProcess> others = List.of(cluster.node("n4"), cluster.node("n5"));
+        NextvalScript shell = NextvalScript.create(clusters.newFolder(), first.address());
+        assertPointsToRecovery(cluster, shell);
+
+        first.terminate();
+        others.forEach(NodeProcess::terminate);
+        RecoverRun early =
+                RecoverRun.of(data(first), "--with", data(others.get(0)).toString(), "--yes");
+        assertThat(early.exitCode()).isEqualTo(3);
+        assertThat(early.err()).contains("node n4", "is not retired");
+
+        String copy = documented("copy").replace("scp ", "cp ");
+        for (NodeProcess node : others) {
+            assertThat(shell.output("retire", on(node, "retire"))).contains("Done.");
+            copy = copy.replace(node.id().replace("n", "db") + ":" + DATA, data(node).toString());
+        }
+        assertThat(shell.run(copy, LIMIT)).isZero();
+        assertThat(shell.output("twice", on(first, "recover") + " --with " + data(others.get(0))))
+                .contains("node n4", "is given twice");
+        assertThat(shell.output("recover", on(first, "recover")))
+                .containsPattern("group 1 +from the log of node n[45]")
+                .contains("only if n2, n3 can not come back", "Done.");
+
+        // Together they are a quorum of group 2.
+        others.forEach(NodeProcess::start);
+        for (NodeProcess node : others) {
+            assertThat(node.awaitExit(LIMIT)).isEqualTo(3);
+            assertThat(node.errors()).contains("was retired by nextval recover");
+        }
+        assertGoesOn(first.address(), others);
+    }
+
+    /** Leaves n1, from which the cluster is recovered, further behind than the margin. */
+    private void loseGroupOne(TestCluster cluster) throws SQLException {
+        for (String sequence : SEQUENCES) {
+            Sql.execute(cluster.url(), "CREATE SEQUENCE " + sequence);
+        }
+        assertThat(SEQUENCES).extracting(cluster::groupOf).contains(1, 2);
+        Sql.execute(cluster.url(), "ALTER CLUSTER SET REPLICAS 3");
+        Voters.awaitEach(
+                cluster,
+                group ->
+                        assertThat(String.join(" ", group.members()))
+                                .isEqualTo(group.group() == 1 ? "n2 n3 n4" : "n1 n4 n5"));
+        cluster.node("n1").terminate();
+        for (String sequence : SEQUENCES) {
+            Sql.execute(
+                    cluster.url(),
+                    "SELECT NEXTVAL('" + sequence + "') FROM generate_series(1, 5000)");
+        }
+        recorder.plan("two killed");
+        try (Workload load = new Workload("caller", cluster.url(), SEQUENCES, 4, seed, recorder)) {
+            load.awaitAnswers(300);
+            List<NodeProcess> two = cluster.nodes().subList(1, 3);
+            recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
+        }
+        cluster.node("n1").start();
+        cluster.leaderOf(0);
+        cluster.leaderOf(2);
+    }
+
+    private static void assertPointsToRecovery(TestCluster cluster, NextvalScript shell) {
+        String status = "nextval status '" + cluster.url() + "'";
+        await("status points to the recovery")
+                .atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(shell.output("status", status))
+                                        .contains("at least one group has no quorum")
+                                        .containsPattern("group 1: .*docs/recovery.md"));
+        assertThat(Sql.failure(cluster.url(), "ALTER CLUSTER REMOVE NODE n2").getMessage())
+                .contains("docs/recovery.md");
+    }
+
+    private void assertGoesOn(NodeAddress first, List<NodeProcess> others) {
+        NodeProcess recovered = clusters.launch(first, first.arguments());
+        for (NodeProcess node : others) {
+            NodeAddress empty = node.address().withData(clusters.newFolder());
+            List<String> arguments = new ArrayList<>(empty.arguments());
+            arguments.addAll(List.of("--join", first.raft()));
+            clusters.launch(empty, arguments);
+        }
+        await("three voters in every group")
+                .atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(Voters.groups(recovered))
+                                        .hasSize(2)
+                                        .allMatch(group -> group.members().size() == 3));
+        String url = "jdbc:nextval://" + first.client() + "/public";
+        try (Workload load = new Workload("later", url, SEQUENCES, 4, seed + 100, recorder)) {
+            load.awaitAnswers(300);
+            load.stop();
+            assertThat(load.exceptions()).isEmpty();
+        }
+        Report report = HistoryChecker.check(recorder.history());
+        assertThat(report.counts().keySet())
+                .as(report.toString())
+                .containsExactly(Violation.Kind.GAP); // the margin
+    }
+
+    private static Path data(NodeProcess node) {
+        return node.address().data();
+    }
+
+    /** A documented command for a node's directory, confirmed. */
+    private static String on(NodeProcess node, String block) throws IOException {
+        return documented(block).replace(DATA, data(node).toString()) + " --yes";
+    }
+
+    private static String documented(String name) throws IOException {
+        Matcher block =
+                Pattern.compile("<!-- run " + name + " -->\\s*```sh(?s:(.*?))```")
+                        .matcher(Files.readString(OperatingPage.DOCS.resolve("recovery.md")));
+        assertThat(block.find()).as(name).isTrue();
+        return block.group(1).strip();
+    }
+}
