@@ -11,6 +11,8 @@ import io.nextval.server.catalog.value.PlanDeadline;
 import io.nextval.server.catalog.value.QueryException;
 import io.nextval.server.catalog.value.QueryLimits;
 import io.nextval.server.catalog.value.SqlStates;
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.config.SqlCache;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -39,13 +40,8 @@ final class PlanCache {
 
     private record Key(String schema, String text) {}
 
-    private final Map<Key, PlannedQuery> plans =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Key, PlannedQuery> eldest) {
-                    return size() > QueryLimits.PLANS_MAX;
-                }
-            };
+    private final SqlCache<Key, PlannedQuery> plans =
+            new SqlCache<>(QueryLimits.PLANS_MAX, HeapPlan.OF_JVM, key -> key.text().length());
 
     private final Maker maker;
 
@@ -66,9 +62,7 @@ final class PlanCache {
 
     /** Returns the plan of a query if it is kept, else null. */
     @Nullable PlannedQuery known(Query query, String schema) {
-        synchronized (plans) {
-            return plans.get(new Key(schema, query.text()));
-        }
+        return plans.get(new Key(schema, query.text()));
     }
 
     /**
@@ -85,9 +79,7 @@ final class PlanCache {
         }
         PlannedQuery made = make(query, schema);
         if (query.text().length() <= QueryLimits.PLAN_TEXT_CHARS_MAX) {
-            synchronized (plans) {
-                plans.put(new Key(schema, query.text()), made);
-            }
+            plans.put(new Key(schema, query.text()), made);
         }
         return made;
     }
@@ -146,9 +138,7 @@ final class PlanCache {
     }
 
     int size() {
-        synchronized (plans) {
-            return plans.size();
-        }
+        return plans.size();
     }
 
     private static QueryException tooComplex() {

@@ -20,6 +20,7 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.config.Nearest;
 import io.nextval.server.figures.ClusterReport;
 import io.nextval.server.observe.Events.Event;
+import io.nextval.server.state.SequenceAccounts;
 import io.nextval.server.state.SequenceName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
@@ -150,21 +151,23 @@ final class QueryEngine {
                 plan.readsCatalog()
                         ? source.catalogState()
                         : CompletableFuture.completedFuture(CatalogState.EMPTY);
-        CompletableFuture<Snapshot> read =
-                sequences.thenCombineAsync(
-                        catalog, (rows, known) -> snapshot(source, rows.get(), known), threads);
-        if (accounts != null) {
-            read =
-                    read.thenCombineAsync(
-                            source.accounts(accounts),
-                            (snapshot, known) -> snapshot.with(known.get()),
-                            threads);
-        }
-        return plan.readsFigures()
-                ? read.thenCombine(
-                        source.figures().thenCombine(source.events(), Observed::new),
-                        (snapshot, seen) -> snapshot.with(seen.figures, seen.events))
-                : read;
+        CompletableFuture<Supplier<List<SequenceAccounts>>> numbers =
+                accounts == null
+                        ? CompletableFuture.completedFuture(List::of)
+                        : source.accounts(accounts);
+        CompletableFuture<Observed> observed =
+                plan.readsFigures()
+                        ? source.figures().thenCombine(source.events(), Observed::new)
+                        : CompletableFuture.completedFuture(
+                                new Observed(ClusterReport.EMPTY, List.of()));
+        // The rows are made last, by the thread that runs the query: those that wait hold none.
+        return CompletableFuture.allOf(sequences, catalog, numbers, observed)
+                .thenApplyAsync(
+                        all ->
+                                snapshot(source, sequences.join().get(), catalog.join())
+                                        .with(numbers.join().get())
+                                        .with(observed.join().figures, observed.join().events),
+                        threads);
     }
 
     private CompletableFuture<Result> execute(

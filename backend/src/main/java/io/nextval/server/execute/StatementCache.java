@@ -1,5 +1,7 @@
 package io.nextval.server.execute;
 
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.config.SqlCache;
 import io.nextval.sql.Parser;
 import io.nextval.sql.Reading;
 import io.nextval.sql.SqlException;
@@ -8,8 +10,6 @@ import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -20,13 +20,8 @@ final class StatementCache {
     private static final int TEXTS_MAX = 1_024;
     private static final int CACHED_CHARS_MAX = 4_096;
 
-    private final Map<String, Reading> byText =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Reading> eldest) {
-                    return size() > TEXTS_MAX;
-                }
-            };
+    private final SqlCache<String, Reading> byText =
+            new SqlCache<>(TEXTS_MAX, HeapPlan.OF_JVM, String::length);
 
     private final LongAdder parses = new LongAdder();
 
@@ -37,24 +32,18 @@ final class StatementCache {
 
     /** The text's meaning if it was parsed before. */
     @Nullable Reading known(String sql) {
-        synchronized (byText) {
-            return byText.get(sql);
-        }
+        return byText.get(sql);
     }
 
     Reading parse(String sql) throws SqlException {
-        synchronized (byText) {
-            Reading known = byText.get(sql);
-            if (known != null) {
-                return known;
-            }
+        Reading known = byText.get(sql);
+        if (known != null) {
+            return known;
         }
         parses.increment();
         Reading parsed = Parser.read(sql);
         if (sql.length() <= CACHED_CHARS_MAX && !mayHoldPassword(parsed.statement())) {
-            synchronized (byText) {
-                byText.put(sql, parsed);
-            }
+            byText.put(sql, parsed);
         }
         return parsed;
     }

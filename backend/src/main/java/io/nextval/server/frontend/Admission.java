@@ -1,5 +1,6 @@
 package io.nextval.server.frontend;
 
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.ServerLimits;
 
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ public final class Admission {
     }
 
     private @Nullable String refusal(String host) {
-        if (connections >= ServerLimits.CONNECTIONS.value()) {
+        if (connections >= HeapPlan.OF_JVM.connections()) {
             return "this node has "
                     + connections
                     + " connections, which is its limit; use fewer, or another node";

@@ -29,11 +29,17 @@ final class Call implements Replies {
     private static final byte[] NONE = {};
     private static final String INSUFFICIENT_RESOURCES = "53";
 
+    /** A statement's text takes about so many times its bytes once it is parsed. */
+    private static final int PARSED_FACTOR = 32;
+
+    private static final int STATEMENT_BYTES = 512;
+
     private final Outbox outbox;
     private final Frame request;
     private final CallKind kind;
     private final long readNanos;
     private final int held;
+    private int statementBytes;
     private @Nullable EntryTimes entry;
     private CallOutcome outcome = CallOutcome.OK;
     private long answeredNanos;
@@ -73,6 +79,23 @@ final class Call implements Replies {
     @Override
     public ClientInfo client() {
         return outbox.client();
+    }
+
+    /**
+     * Takes memory for a statement until it is answered; false if there is none left. Other
+     * requests are small, and limited by their number.
+     */
+    boolean takeMemory(MemoryPool statements, int frameBytes) {
+        if (kind != CallKind.SQL) {
+            return true;
+        }
+        int bytes = STATEMENT_BYTES + PARSED_FACTOR * Math.min(frameBytes, LargeFrames.LARGE_BYTES);
+        statementBytes = statements.take(bytes) ? bytes : 0;
+        return statementBytes != 0;
+    }
+
+    int statementBytes() {
+        return statementBytes;
     }
 
     int held() {

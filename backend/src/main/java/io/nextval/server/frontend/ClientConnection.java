@@ -47,6 +47,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
     private static final String STARTING = "57P03";
 
     private static final String TOO_MANY_CONNECTIONS = "53300";
+    private static final Failure NO_MEMORY =
+            new Failure(
+                    "53000",
+                    Retry.SAFE,
+                    "the statements under way use all of this node's memory for them",
+                    "",
+                    "Send it again after a short pause, or give the node a larger heap.",
+                    0);
     private static final Failure TOO_MANY_REQUESTS =
             new Failure(
                     "53000",
@@ -174,6 +182,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         Call call = new Call(open, frame, decoder.readNanos(), held);
         if (!open.begin()) {
             call.reply(envelope.requestId(), TOO_MANY_REQUESTS);
+        } else if (!call.takeMemory(shared.statements(), decoder.frameBytes())) {
+            call.reply(envelope.requestId(), NO_MEMORY);
         } else if (frame instanceof Ping) {
             call.reply(envelope.requestId(), new Pong());
         } else {

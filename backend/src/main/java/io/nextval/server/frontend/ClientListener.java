@@ -1,6 +1,7 @@
 package io.nextval.server.frontend;
 
 import io.netty.channel.WriteBufferWaterMark;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.observe.Meters;
@@ -42,6 +43,7 @@ public final class ClientListener extends ListeningPort {
                         authenticator,
                         new Admission(),
                         new LargeFrames(),
+                        new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
                         new UnreadReplies(),
                         new RefusedLogins(),
                         meters,

@@ -29,6 +29,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /** Bytes taken for the frame that was handed on last, 0 if it was small. */
     private int held;
 
+    private int frameBytes;
     private long readNanos;
     private @Nullable Future<?> deadline;
 
@@ -52,6 +53,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int bytes = held;
         held = 0;
         return bytes;
+    }
+
+    /** The length of the frame that was handed on last. */
+    int frameBytes() {
+        return frameBytes;
     }
 
     /** {@link System#nanoTime} when the end of the frame had come that was handed on last. */
@@ -85,6 +91,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         in.skipBytes(end);
         held = coming;
+        frameBytes = length;
         coming = 0;
         cancelDeadline();
         try {

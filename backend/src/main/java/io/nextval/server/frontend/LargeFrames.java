@@ -1,5 +1,6 @@
 package io.nextval.server.frontend;
 
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.ServerLimits;
 
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,11 +12,13 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class LargeFrames {
     public static final int LARGE_BYTES = ServerLimits.LARGE_FRAME_BYTES.asInt();
 
+    private static final long BYTES_MAX = HeapPlan.OF_JVM.largeRequestBytes();
+
     private final AtomicLong taken = new AtomicLong();
 
     /** False if there is not so much left. */
     public boolean take(int bytes) {
-        if (taken.addAndGet(bytes) <= ServerLimits.LARGE_FRAMES_BYTES.value()) {
+        if (taken.addAndGet(bytes) <= BYTES_MAX) {
             return true;
         }
         taken.addAndGet(-bytes);

@@ -30,6 +30,7 @@ final class Outbox {
     private final Channel channel;
     private final ClientInfo client;
     private final LargeFrames large;
+    private final MemoryPool statements;
     private final Meters meters;
     private final UnreadReplies unread;
     private final UnreadReplies.Reader reader;
@@ -38,6 +39,7 @@ final class Outbox {
         this.channel = channel;
         this.client = client;
         this.large = shared.large();
+        this.statements = shared.statements();
         this.meters = shared.meters();
         this.unread = shared.unread();
         this.reader = unread.new Reader(channel);
@@ -64,6 +66,9 @@ final class Outbox {
             call.end(meters, System.nanoTime());
         }
         unanswered.decrementAndGet();
+        if (call.statementBytes() != 0) {
+            statements.give(call.statementBytes());
+        }
         if (call.held() != 0) {
             large.give(call.held());
         }

@@ -3,6 +3,7 @@ package io.nextval.server.frontend;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.ServerLimits;
 
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class UnreadReplies {
     private static final Logger LOG = LoggerFactory.getLogger(UnreadReplies.class);
-    private static final long BYTES_MAX = ServerLimits.UNREAD_REPLIES_BYTES.value();
+    private static final long BYTES_MAX = HeapPlan.OF_JVM.unreadReplyBytes();
     private static final long READER_BYTES_MAX = ServerLimits.UNREAD_REPLY_BYTES.value();
     private static final long READER_MILLIS_MAX = ServerLimits.UNREAD_REPLY_MILLIS.value();
     private static final long STALLED_BYTES = 1 << 20;

@@ -7,7 +7,6 @@ import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
-import io.nextval.server.config.ServerLimits;
 import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.gateway.Draw;
 import io.nextval.server.gateway.Gateway;
@@ -22,9 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -41,7 +38,9 @@ final class Conversation {
     /** Beyond so many that wait nothing more is read from the client. */
     private static final int WAITING_MAX = 256;
 
-    private static final long STATEMENT_CHARS_MAX = ServerLimits.POSTGRES_STATEMENT_CHARS.value();
+    /** A longer simple query is not remembered. */
+    private static final int LAST_TEXT_CHARS_MAX = 1_024;
+
     private static final String SYNTAX = "42601";
 
     private final Channel channel;
@@ -52,9 +51,12 @@ final class Conversation {
     private final StatementRun run;
     private final Reported reported;
     private final Deque<FrontendMessage> waiting = new ArrayDeque<>();
-    private final Map<String, Prepared> statements = new HashMap<>();
-    private final Map<String, Portal> portals = new HashMap<>();
-    private long statementChars;
+    private final SessionMemory memory;
+    private final KeptObjects kept;
+
+    /** What the message takes that is being answered. */
+    private long answeredBytes;
+
     private boolean busy;
 
     /** After an error everything up to the next Sync is left out. */
@@ -77,13 +79,16 @@ final class Conversation {
             Gateway gateway,
             NextvalConnection connection,
             Output output,
-            ClientInfo client) {
+            ClientInfo client,
+            SessionMemory memory) {
         this.channel = channel;
         this.gateway = gateway;
         this.connection = connection;
         this.session = connection.session();
         this.output = output;
-        this.run = new StatementRun(connection, output, client);
+        this.run = new StatementRun(connection, output, client, memory);
+        this.memory = memory;
+        this.kept = new KeptObjects(memory);
         this.reported = new Reported(session);
     }
 
@@ -96,6 +101,11 @@ final class Conversation {
     }
 
     void receive(FrontendMessage message) {
+        if (ended) {
+            return;
+        } else if (!memory.messages().take(SessionMemory.bytesOf(message))) {
+            throw new MalformedException(SessionMemory.SQL_STATE, SessionMemory.NO_ROOM);
+        }
         waiting.add(message);
         proceed();
         if (waiting.size() > WAITING_MAX) {
@@ -107,6 +117,8 @@ final class Conversation {
     void proceed() {
         while (!busy && !ended && channel.isWritable()) {
             FrontendMessage next = waiting.poll();
+            memory.messages().give(answeredBytes);
+            answeredBytes = next == null ? 0 : SessionMemory.bytesOf(next);
             if (next == null) {
                 break;
             }
@@ -156,12 +168,12 @@ final class Conversation {
     }
 
     private void query(String text) throws SQLException {
-        portals.remove("");
-        if (!text.equals(lastText)) {
-            lastStatements = SqlText.of(text);
+        kept.closePortal("");
+        List<SqlText> all = text.equals(lastText) ? lastStatements : SqlText.of(text);
+        if (text.length() <= LAST_TEXT_CHARS_MAX) {
+            lastStatements = all;
             lastText = text;
         }
-        List<SqlText> all = lastStatements;
         if (all.isEmpty()) {
             BackendWriter.plain(output.buffer(), 'I');
             ready();
@@ -191,7 +203,7 @@ final class Conversation {
     }
 
     private void parse(FrontendMessage.Parse parse) throws SQLException {
-        if (!parse.name().isEmpty() && statements.containsKey(parse.name())) {
+        if (!parse.name().isEmpty() && kept.hasStatement(parse.name())) {
             throw Refusals.of(
                     "42P05", "prepared statement \"" + parse.name() + "\" already exists");
         }
@@ -217,54 +229,23 @@ final class Conversation {
     }
 
     private void keep(String name, Prepared statement) {
-        forget(name);
-        if (statementChars + statement.size() > STATEMENT_CHARS_MAX) {
-            fail(
-                    Refusals.of(
-                            "54000",
-                            "the prepared statements of this connection have more than "
-                                    + STATEMENT_CHARS_MAX
-                                    + " characters; close some"),
-                    0,
-                    false);
-            return;
+        try {
+            kept.keep(name, statement);
+            BackendWriter.plain(output.buffer(), '1');
+        } catch (SQLException e) {
+            fail(e, 0, false);
         }
-        statements.put(name, statement);
-        statementChars += statement.size();
-        BackendWriter.plain(output.buffer(), '1');
-    }
-
-    private void forget(String name) {
-        Prepared old = statements.remove(name);
-        statementChars -= old == null ? 0 : old.size();
     }
 
     private void bind(FrontendMessage.Bind bind) throws SQLException {
-        Portal portal = Portal.of(statement(bind.statement()), bind, session.zone());
-        portals.put(bind.portal(), portal);
+        kept.keep(bind.portal(), Portal.of(kept.statement(bind.statement()), bind, session.zone()));
         BackendWriter.plain(output.buffer(), '2');
-    }
-
-    private Prepared statement(String name) throws SQLException {
-        Prepared found = statements.get(name);
-        if (found == null) {
-            throw Refusals.of("26000", "prepared statement \"" + name + "\" does not exist");
-        }
-        return found;
-    }
-
-    private Portal portal(String name) throws SQLException {
-        Portal found = portals.get(name);
-        if (found == null) {
-            throw Refusals.of("34000", "portal \"" + name + "\" does not exist");
-        }
-        return found;
     }
 
     private void describe(FrontendMessage.Describe describe) throws SQLException {
         boolean ofPortal = describe.kind() == 'P';
-        Portal portal = ofPortal ? portal(describe.name()) : null;
-        Prepared statement = portal == null ? statement(describe.name()) : portal.statement;
+        Portal portal = ofPortal ? kept.portal(describe.name()) : null;
+        Prepared statement = portal == null ? kept.statement(describe.name()) : portal.statement;
         if (!ofPortal) {
             BackendWriter.parameterDescription(output.buffer(), statement.types());
         }
@@ -314,7 +295,7 @@ final class Conversation {
     }
 
     private void execute(FrontendMessage.Execute execute) throws SQLException {
-        Portal portal = portal(execute.portal());
+        Portal portal = kept.portal(execute.portal());
         SqlText text = portal.statement.text();
         if (text == null) {
             BackendWriter.plain(output.buffer(), 'I');
@@ -330,9 +311,9 @@ final class Conversation {
 
     private void close(FrontendMessage.Close close) {
         if (close.kind() == 'S') {
-            forget(close.name());
+            kept.closeStatement(close.name());
         } else {
-            portals.remove(close.name());
+            kept.closePortal(close.name());
         }
         BackendWriter.plain(output.buffer(), '3');
     }
@@ -449,7 +430,7 @@ final class Conversation {
         for (SessionAction action : actions) {
             switch (action.kind()) {
                 case DISCARD_ALL -> forgetAll();
-                case COMMIT, ROLLBACK -> portals.clear();
+                case COMMIT, ROLLBACK -> kept.closePortals();
                 default -> {}
             }
         }
@@ -457,9 +438,8 @@ final class Conversation {
     }
 
     private void forgetAll() {
-        statements.clear();
-        statementChars = 0;
-        portals.clear();
+        kept.closeStatements();
+        kept.closePortals();
     }
 
     /** Carries out DEALLOCATE, which is about what is kept here; false for any other statement. */
@@ -469,10 +449,9 @@ final class Conversation {
             return false;
         }
         if (name.isEmpty()) {
-            statements.clear();
-            statementChars = 0;
+            kept.closeStatements();
         } else {
-            forget(name);
+            kept.closeStatement(name);
         }
         BackendWriter.commandComplete(
                 output.buffer(), name.isEmpty() ? "DEALLOCATE ALL" : "DEALLOCATE");
@@ -535,6 +514,7 @@ final class Conversation {
 
     private void release() {
         waiting.clear();
+        memory.close();
         output.release();
     }
 }

@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 
 /** A statement with its parameters, and once it runs the rows that the client has not fetched. */
 final class Portal {
@@ -24,6 +26,11 @@ final class Portal {
 
     /** What runs it, until its last row was fetched. */
     @Nullable NextvalPreparedStatement open;
+
+    /** The rows of a query, which are all in memory; null for numbers, which are made on demand. */
+    private @Nullable Queue<List<@Nullable Object>> held;
+
+    private long heldBytes;
 
     /** Whether it has run. */
     boolean done;
@@ -84,5 +91,40 @@ final class Portal {
             names.add(new NameArgument(parameter, name.toString()));
         }
         return names;
+    }
+
+    /** Counts the rows of a query in the session's memory until {@link #end}. */
+    void hold(NextvalResultSet result, SessionMemory memory) throws SQLException {
+        Queue<List<@Nullable Object>> all = new ArrayDeque<>();
+        long bytes = 0;
+        while (result.next()) {
+            List<@Nullable Object> cells = result.cells();
+            all.add(cells);
+            bytes += SessionMemory.bytesOf(cells);
+        }
+        memory.takeRows(bytes);
+        held = all;
+        heldBytes = bytes;
+    }
+
+    /** The next of the rows; null behind the last. */
+    @Nullable List<@Nullable Object> next(NextvalResultSet result) throws SQLException {
+        if (held != null) {
+            return held.poll();
+        }
+        return result.next() ? result.cells() : null;
+    }
+
+    /** Lets go of the rows, and of the statement that the connection would otherwise keep. */
+    void end(SessionMemory memory) {
+        memory.giveRows(heldBytes);
+        heldBytes = 0;
+        held = null;
+        rows = null;
+        NextvalPreparedStatement statement = open;
+        open = null;
+        if (statement != null) {
+            statement.close();
+        }
     }
 }

@@ -116,7 +116,8 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
                         shared.gateway(),
                         opened,
                         new Output(on.channel(), shared.unread()),
-                        client);
+                        client,
+                        new SessionMemory(shared.messages(), shared.sessions(), shared.results()));
         byte[] secret =
                 shared.running()
                         .secret(

@@ -1,11 +1,13 @@
 package io.nextval.server.postgres;
 
 import io.netty.channel.WriteBufferWaterMark;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.frontend.Admission;
 import io.nextval.server.frontend.LargeFrames;
 import io.nextval.server.frontend.ListeningPort;
+import io.nextval.server.frontend.MemoryPool;
 import io.nextval.server.frontend.UnreadReplies;
 import io.nextval.server.gateway.Gateway;
 import io.nextval.server.observe.Meters;
@@ -46,6 +48,9 @@ public final class PostgresPort extends ListeningPort {
                         meters,
                         new Admission(),
                         new LargeFrames(),
+                        new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
+                        new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
+                        new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
                         new UnreadReplies(),
                         new RefusedLogins(),
                         new RunningConversations()));

@@ -2,6 +2,7 @@ package io.nextval.server.postgres;
 
 import io.nextval.server.frontend.Admission;
 import io.nextval.server.frontend.LargeFrames;
+import io.nextval.server.frontend.MemoryPool;
 import io.nextval.server.frontend.UnreadReplies;
 import io.nextval.server.gateway.Gateway;
 import io.nextval.server.observe.Meters;
@@ -17,6 +18,9 @@ record SharedByPostgres(
         Meters meters,
         Admission admission,
         LargeFrames large,
+        MemoryPool messages,
+        MemoryPool sessions,
+        MemoryPool results,
         UnreadReplies unread,
         RefusedLogins refused,
         RunningConversations running) {}

@@ -36,10 +36,13 @@ final class StatementRun {
     private final NextvalConnection connection;
     private final Output output;
     private final ClientInfo client;
+    private final SessionMemory memory;
     private volatile @Nullable NextvalPreparedStatement running;
     private volatile boolean cancelled;
 
-    StatementRun(NextvalConnection connection, Output output, ClientInfo client) {
+    StatementRun(
+            NextvalConnection connection, Output output, ClientInfo client, SessionMemory memory) {
+        this.memory = memory;
         this.connection = connection;
         this.output = output;
         this.client = client;
@@ -107,7 +110,7 @@ final class StatementRun {
                 if (describes) {
                     BackendWriter.rowDescription(output.buffer(), rows.columns(), portal.formats);
                 }
-                count = write(rows, portal.formats, rowsMax);
+                count = write(portal, rows, rowsMax);
                 more = rowsMax > 0 && count == rowsMax;
             }
             if (more) {
@@ -119,9 +122,7 @@ final class StatementRun {
         } finally {
             running = null;
             if (!more) {
-                portal.rows = null;
-                portal.open = null;
-                statement.close();
+                portal.end(memory);
             }
         }
     }
@@ -142,7 +143,11 @@ final class StatementRun {
             audit(program.program(), outcome);
         }
         warn(statement.getWarnings());
-        portal.rows = (NextvalResultSet) statement.getResultSet();
+        NextvalResultSet rows = (NextvalResultSet) statement.getResultSet();
+        if (rows != null && program.program().kind() == ProgramKind.QUERY) {
+            portal.hold(rows, memory);
+        }
+        portal.rows = rows;
     }
 
     /** The node that executes it has a line too, in which the address is that of this node. */
@@ -181,7 +186,7 @@ final class StatementRun {
         }
     }
 
-    private long write(NextvalResultSet rows, short[] formats, int rowsMax) throws SQLException {
+    private long write(Portal portal, NextvalResultSet rows, int rowsMax) throws SQLException {
         List<ResultColumn> columns = rows.columns();
         ValueType[] types = new ValueType[columns.size()];
         for (int i = 0; i < types.length; i++) {
@@ -189,15 +194,17 @@ final class StatementRun {
         }
         ZoneId zone = connection.session().zone();
         long count = 0;
-        while ((rowsMax == 0 || count < rowsMax) && rows.next()) {
-            if (cancelled) {
+        while (rowsMax == 0 || count < rowsMax) {
+            List<@Nullable Object> cells = portal.next(rows);
+            if (cells == null) {
+                break;
+            } else if (cancelled) {
                 throw Errors.cancelled();
             }
             ByteBuf out = output.buffer();
             int start = BackendWriter.beginRow(out, types.length);
-            List<@Nullable Object> cells = rows.cells();
             for (int i = 0; i < types.length; i++) {
-                boolean binary = BackendWriter.format(formats, i) == 1;
+                boolean binary = BackendWriter.format(portal.formats, i) == 1;
                 types[i].write(out, cells.get(i), binary, zone);
             }
             BackendWriter.endRow(out, start);

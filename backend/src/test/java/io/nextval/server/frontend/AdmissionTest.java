@@ -2,6 +2,7 @@ package io.nextval.server.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.ServerLimits;
 
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class AdmissionTest {
 
     @Test
     void limitsTheConnections() {
-        for (int i = 0; i < ServerLimits.CONNECTIONS.value(); i++) {
+        for (int i = 0; i < HeapPlan.OF_JVM.connections(); i++) {
             Admission.Place place = enter("a");
             assertAdmitted(place);
             place.loggedIn();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.harness.NodeAddress;
@@ -213,7 +214,7 @@ class LimitsIT {
         answering = false;
         WireClient client = loggedIn();
         int each = 15 << 20;
-        int fit = Math.toIntExact(ServerLimits.LARGE_FRAMES_BYTES.value() / each);
+        int fit = Math.toIntExact(HeapPlan.OF_JVM.largeRequestBytes() / each);
         for (int i = 0; i < fit; i++) {
             client.send(large(each));
         }
@@ -233,7 +234,7 @@ class LimitsIT {
     @Test
     void givesTheMemoryBackOfALargeFrameThatNeverCame() throws IOException {
         int each = 16 << 20;
-        int fit = Math.toIntExact(ServerLimits.LARGE_FRAMES_BYTES.value() / each);
+        int fit = Math.toIntExact(HeapPlan.OF_JVM.largeRequestBytes() / each);
         for (int round = 0; round < 3; round++) {
             List<WireClient> broken = new ArrayList<>();
             for (int i = 0; i < fit; i++) {

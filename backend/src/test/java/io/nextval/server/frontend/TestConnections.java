@@ -2,6 +2,7 @@ package io.nextval.server.frontend;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.nextval.server.config.Auth;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.observe.Meters;
@@ -60,6 +61,7 @@ final class TestConnections {
                 authenticator,
                 new Admission(),
                 new LargeFrames(),
+                new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
                 new UnreadReplies(),
                 new RefusedLogins(),
                 new Meters(),

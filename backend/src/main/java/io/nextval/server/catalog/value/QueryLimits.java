@@ -1,5 +1,6 @@
 package io.nextval.server.catalog.value;
 
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.ServerLimits;
 
 /** Every limit on a query over the catalog; those that clients can come to are rows there too. */
@@ -11,7 +12,7 @@ public final class QueryLimits {
     public static final long RESULT_BYTES_MAX = ServerLimits.RESULT_BYTES.value();
 
     /** Most memory that the rows a query keeps may take, roughly; more is 54000. */
-    public static final long HELD_BYTES_MAX = ServerLimits.QUERY_BYTES.value();
+    public static final long HELD_BYTES_MAX = HeapPlan.OF_JVM.queryBytes();
 
     /** Longest text that a function may make, in UTF-16 units; a longer one is 54000. */
     static final int TEXT_CHARS_MAX = 1 << 20;
