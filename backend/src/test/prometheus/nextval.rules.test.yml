@@ -232,3 +232,23 @@ tests:
         exp_samples:
           - labels: 'ALERTS{alertname="NextvalSequenceEnds", alertstate="firing", severity="critical", job="nextval", schema="public", sequence="orders"}'
             value: 1
+
+  - name: memory is reported once for a cluster from 80 % on, with its largest consumers
+    interval: 1m
+    input_series:
+      - {series: 'nextval_memory_used_ratio{job="nextval", instance="db1", limit="data"}', values: '0.79x10 0.85x10'}
+      - {series: 'nextval_memory_used_ratio{job="nextval", instance="db2", limit="data"}', values: '0.79x10 0.84x10'}
+      - {series: 'nextval_memory_used_bytes{job="nextval", instance="db1", kind="keys"}', values: '1048576x30'}
+      - {series: 'nextval_memory_used_bytes{job="nextval", instance="db1", kind="accounts"}', values: '3145728x30'}
+      - {series: 'nextval_sequence_memory_bytes{job="nextval", instance="db1", schema="public", sequence="invoices"}', values: '4194304x30'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: NextvalMemoryFilling, exp_alerts: []}
+      - eval_time: 13m
+        alertname: NextvalMemoryFilling
+        exp_alerts:
+          - exp_labels: {job: nextval, limit: data, severity: warning}
+            exp_annotations:
+              summary: nextval uses 85% of its memory limit on data
+              description: >-
+                At the limit, the cluster refuses whatever would grow its state. Largest consumers:
+                accounts 3MiB; keys 1MiB; sequence public.invoices 4MiB; `nextval status` says how to make room.

@@ -146,6 +146,23 @@ groups:
             The node ends when nothing is left, and no more numbers are to be had when a majority has
             ended. Make room now: `du -x` says what takes it. Delete nothing in the node's data folder.
 
+      - alert: NextvalMemoryFilling
+        expr: max by (job, limit) (nextval_memory_used_ratio) >= 0.8
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.job }} uses {{ $value | humanizePercentage }} of its memory limit on
+            {{ $labels.limit }}
+          description: >-
+            At the limit, the cluster refuses whatever would grow its state. Largest consumers:
+            {{ range printf "sort_desc(topk(3, max by (kind) (nextval_memory_used_bytes{job=%q}) > 0))" $labels.job | query -}}
+            {{ .Labels.kind }} {{ .Value | humanize1024 }}B; {{ end -}}
+            {{ range printf "sort_desc(topk(3, max by (schema, sequence) (nextval_sequence_memory_bytes{job=%q})))" $labels.job | query -}}
+            sequence {{ .Labels.schema }}.{{ .Labels.sequence }} {{ .Value | humanize1024 }}B; {{ end -}}
+            `nextval status` says how to make room.
+
       # Certificates that live for days are renewed later than this: lower it for them.
       - alert: NextvalCertificateExpires
         expr: nextval_certificate_expiry_timestamp_seconds - time() < 10 * 86400

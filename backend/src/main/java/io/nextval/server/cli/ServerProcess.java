@@ -60,7 +60,7 @@ final class ServerProcess {
             throws IOException {
         List<String> command = new ArrayList<>(IGNORE_CTRL_C);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvmOptions());
+        command.addAll(jvmOptions(layout.members().size()));
         command.addAll(ClassArchive.options());
         command.addAll(
                 SequencerGroups.optionsOnOneMachine(
@@ -94,11 +94,16 @@ final class ServerProcess {
         return Main.class.getName();
     }
 
-    private static List<String> jvmOptions() {
+    private static List<String> jvmOptions(int nodes) {
         List<String> options = new ArrayList<>();
         String home = System.getProperty(HOME_PROPERTY);
         if (home != null) {
             options.add("@" + Path.of(home, "conf", "server.jvm.options"));
+            if (nodes > 1) {
+                // The nodes share the half of the machine's memory that one would take.
+                options.add("-XX:MaxRAMPercentage=" + 50.0 / nodes);
+                options.add("-XX:ErgoHeapSizeLimit=512m");
+            }
             String more = System.getenv(OPTIONS_VARIABLE);
             if (more != null && !more.isBlank()) {
                 options.addAll(List.of(more.strip().split("\\s+", -1)));

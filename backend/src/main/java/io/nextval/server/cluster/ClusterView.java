@@ -1,6 +1,7 @@
 package io.nextval.server.cluster;
 
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.raft.RaftNode;
@@ -29,6 +30,8 @@ public final class ClusterView {
     private final Tasks tasks;
     private final OtherNodes others;
     private final Readiness readiness;
+    private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
+    private volatile boolean fullWithoutBudget;
 
     ClusterView(RaftNode raft, NodeConfig config, String nodeId, Tasks tasks, OtherNodes others) {
         this.others = others;
@@ -57,6 +60,24 @@ public final class ClusterView {
     /** How the other nodes are. */
     public OtherNodes others() {
         return others;
+    }
+
+    /** How full the replicated state is; about a second old. */
+    public MemoryReport memory() {
+        return memory;
+    }
+
+    void setMemory(MemoryReport report) {
+        memory = report;
+    }
+
+    /** Whether the data fills this node's heap while older nodes keep a budget out of the log. */
+    public boolean fullWithoutBudget() {
+        return fullWithoutBudget;
+    }
+
+    void setFullWithoutBudget(boolean full) {
+        fullWithoutBudget = full;
     }
 
     /** This node's member of each group, the catalog first. */

@@ -33,8 +33,11 @@ public final class OtherNodes implements AutoCloseable {
     /** Whether it keeps five voters per group by default. */
     static final String DEFAULT_VOTERS = "do you keep five voters";
 
+    /** How many bytes of heap it counts on. */
+    static final String WHICH_HEAP = "which heap do you have";
+
     private static final Set<String> QUESTIONS =
-            Set.of(HOW_ARE_YOU, WHAT_HAPPENED, WHICH_LEADS, DEFAULT_VOTERS);
+            Set.of(HOW_ARE_YOU, WHAT_HAPPENED, WHICH_HEAP, WHICH_LEADS, DEFAULT_VOTERS);
     private static final long IDLE_SECONDS = 30;
 
     private final Supplier<Map<String, HostPort>> nodes;

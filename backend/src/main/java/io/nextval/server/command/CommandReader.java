@@ -132,6 +132,11 @@ final class CommandReader {
             case CommandTag.FINISH_TASK ->
                     new Command.FinishTask(task(in), in.readBoolean("commit"));
             case CommandTag.REMEMBER_DROPS -> new Command.RememberDrops();
+            case CommandTag.SET_BUDGET ->
+                    new Command.SetBudget(
+                            in.readSigned("heap bytes"),
+                            in.readSigned("data bytes"),
+                            in.readSigned("side bytes"));
             case CommandTag.CREATE_STEP ->
                     new Command.CreateStep(
                             task(in),

@@ -49,6 +49,7 @@ final class CommandTag {
 
     static final int REMEMBER_DROPS = 38;
     static final int CREATE_STEP = 39;
+    static final int SET_BUDGET = 40;
 
     static final int RECORD_NODE = 64;
     static final int ASSIGN_SLOTS = 65;

@@ -170,6 +170,10 @@ final class CommandWriter {
             }
         } else if (command instanceof Command.CompleteTask complete) {
             out.writeSigned(complete.task());
+        } else if (command instanceof Command.SetBudget budget) {
+            out.writeSigned(budget.heapBytes());
+            out.writeSigned(budget.dataBytes());
+            out.writeSigned(budget.sideBytes());
         }
     }
 
@@ -251,6 +255,8 @@ final class CommandWriter {
             return CommandTag.REMEMBER_DROPS;
         } else if (command instanceof Command.CreateStep) {
             return CommandTag.CREATE_STEP;
+        } else if (command instanceof Command.SetBudget) {
+            return CommandTag.SET_BUDGET;
         }
         throw noTag(command);
     }

@@ -276,6 +276,12 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             replies.reply(requestId, new Redirect(RedirectReason.MOVED, group, ""));
             return;
         }
+        if (view.fullWithoutBudget()
+                && member.leading()
+                && member.lastKnown(state -> MemoryGate.grows(command, state))) {
+            replies.reply(requestId, Failures.fullWithoutBudget());
+            return;
+        }
         Proposal proposal =
                 new WireProposal(command, wording, member, followUps, replies, requestId);
         LaterCommands kind = LaterCommands.of(command);

@@ -58,6 +58,7 @@ final class Failures {
                             "group " + group + " can not keep keys or accounts before all of its");
             case CREATIONS -> olderNodes("sequences can not be created together before all");
             case REPLICAS -> olderNodes("REPLICAS cannot be set to 3 before all");
+            case BUDGETS -> olderNodes("a memory budget cannot be set before all");
         };
     }
 
@@ -68,6 +69,17 @@ final class Failures {
                 what + " nodes were seen in a version that can",
                 "",
                 "Start all nodes, with the newest version, and send it again.",
+                0);
+    }
+
+    /** See {@link MemoryGate}; this attempt was not executed. */
+    static Failure fullWithoutBudget() {
+        return new Failure(
+                "53200",
+                Retry.SAFE,
+                "no room for more data: this node's memory budget is used up",
+                "The cluster has no common budget before all nodes were seen in a version that has one.",
+                "Forget old accounts, drop sequences, or give every node a larger heap; then upgrade or remove the older nodes.",
                 0);
     }
 

@@ -149,7 +149,7 @@ final class KeyNumbers {
         for (GroupMember member : view.members()) {
             keys += member.state().keyCount();
         }
-        return keys >= StateLimits.KEYS_PER_GROUP_MAX;
+        return keys >= StateLimits.KEYS_PER_GROUP_MAX || view.fullWithoutBudget();
     }
 
     private static Map<Integer, String> texts(

@@ -1,6 +1,7 @@
 package io.nextval.server.figures;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.OtherNodes;
 import io.nextval.server.figures.ClusterReport.GroupReport;
 import io.nextval.server.figures.ClusterReport.NodeReport;
@@ -140,7 +141,26 @@ public final class ClusterFigures implements AutoCloseable {
             groups.add(group(member, heard));
         }
         return new ClusterReport(
-                view.nodeId(), nodes, groups, seconds, Ailments.of(nodes, groups, Instant.now()));
+                view.nodeId(),
+                nodes,
+                groups,
+                seconds,
+                withMemory(Ailments.of(nodes, groups, Instant.now())));
+    }
+
+    private List<Problem> withMemory(List<Problem> others) {
+        List<Problem> all = new ArrayList<>(others);
+        MemoryReport memory = view.memory();
+        for (MemoryReport.Limit limit : memory.near()) {
+            all.add(
+                    new Problem(
+                            Problem.Kind.MEMORY_FULL,
+                            "cluster",
+                            memory.warning(limit),
+                            limit.advice(),
+                            memory.largest(limit)));
+        }
+        return all;
     }
 
     /**

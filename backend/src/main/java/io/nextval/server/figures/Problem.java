@@ -1,6 +1,12 @@
 package io.nextval.server.figures;
 
+import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.state.SequenceInfo;
+import io.nextval.server.state.SequenceMemory;
+
+import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /**
  * Something that is not well, and that an operator should look at.
@@ -8,8 +14,18 @@ import java.util.Locale;
  * @param subject the node, or the group, that it is about, as in {@code node n2}
  * @param text what is the matter, in a few words
  * @param advice what to do
+ * @param largest the sequences that cause a problem with memory; see {@link #textFor}
  */
-public record Problem(Kind kind, String subject, String text, String advice) {
+public record Problem(
+        Kind kind, String subject, String text, String advice, List<SequenceMemory> largest) {
+    public Problem(Kind kind, String subject, String text, String advice) {
+        this(kind, subject, text, advice, List.of());
+    }
+
+    /** The text with the names of the sequences that its reader may know of. */
+    public String textFor(Predicate<SequenceInfo> visible) {
+        return MemoryReport.naming(text, largest, visible);
+    }
 
     /** What programs tell problems apart by; the names do not change. */
     public enum Kind {
@@ -23,6 +39,8 @@ public record Problem(Kind kind, String subject, String text, String advice) {
         NO_SLOTS,
         /** A node does not keep up with a group. */
         NODE_BEHIND,
+        /** The memory budget, or another limit on the state, is nearly used up. */
+        MEMORY_FULL,
         /** A node's disk is nearly full. */
         DISK_FULL,
         /** A node's certificate ends soon, or has ended. */

@@ -47,6 +47,18 @@ enum Metric {
     SEQUENCES(Type.GAUGE, "group", "sequences"),
     CLIENTS(Type.GAUGE, "group", "programs that are registered"),
     ANSWERS_KEPT(Type.GAUGE, "group", "answers that are kept for their tickets"),
+    MEMORY_BUDGET_BYTES(Type.GAUGE, "", "limit on the data of all groups, from the smallest heap"),
+    MEMORY_USED_BYTES(
+            Type.GAUGE,
+            "kind",
+            "heap that the state counts; toward the budget: `sequences`, `keys`, `accounts`, `comments`,"
+                    + " `grants`, `catalog`, `blocks`; beside it: `clients`, `answers`, `tasks`,"
+                    + " `dropped`, `databases`"),
+    MEMORY_USED_RATIO(
+            Type.GAUGE,
+            "limit",
+            "used part of the budget (`data`), and of the limits on `clients`, `answers`, `accounts`,"
+                    + " `keys` and `sequences`"),
     LOG_SIZE_BYTES(Type.GAUGE, "group", "files of the log"),
     DISK_FREE_BYTES(Type.GAUGE, "", "left for the data folder"),
     DISK_SIZE_BYTES(Type.GAUGE, "", "its file system"),
@@ -57,6 +69,10 @@ enum Metric {
             "schema, sequence",
             "over the last hour; the ten busiest and the ten fullest sequences that this node"
                     + " leads"),
+    SEQUENCE_MEMORY_BYTES(
+            Type.GAUGE,
+            "schema, sequence",
+            "heap that the three largest sequences count; only while 80 % of a limit is used"),
     SEQUENCE_USED_RATIO(Type.GAUGE, "schema, sequence", "part of its numbers that is used"),
     SEQUENCE_END_SECONDS(
             Type.GAUGE,

@@ -2,6 +2,7 @@ package io.nextval.server.metrics;
 
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.observe.CallKind;
@@ -13,6 +14,7 @@ import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.GroupSize;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceInfo;
+import io.nextval.server.state.SequenceMemory;
 import io.nextval.server.state.Standouts;
 
 import org.slf4j.Logger;
@@ -61,6 +63,7 @@ record Reading(
             held(figures, group, member);
         }
         sequences(figures, actor);
+        memory(figures, actor);
         return figures;
     }
 
@@ -137,6 +140,33 @@ record Reading(
         figures.gauge(Metric.CLIENTS, size.clients(), group);
         figures.gauge(Metric.ANSWERS_KEPT, size.answers(), group);
         figures.gauge(Metric.LOG_SIZE_BYTES, member.logBytes(), group);
+    }
+
+    private void memory(Figures figures, Actor actor) {
+        MemoryReport memory = view.memory();
+        figures.gauge(Metric.MEMORY_BUDGET_BYTES, memory.budgetBytes());
+        memory.usage()
+                .byKind()
+                .forEach(
+                        (kind, bytes) ->
+                                figures.gauge(
+                                        Metric.MEMORY_USED_BYTES,
+                                        bytes.longValue(),
+                                        MemoryReport.label(kind)));
+        memory.ratios()
+                .forEach(
+                        (limit, ratio) ->
+                                figures.gauge(
+                                        Metric.MEMORY_USED_RATIO,
+                                        ratio.doubleValue(),
+                                        limit.label()));
+        for (SequenceMemory found : memory.largest()) {
+            SequenceInfo info = found.sequence();
+            if (actor.may(READING, info)) {
+                figures.gauge(
+                        Metric.SEQUENCE_MEMORY_BYTES, found.bytes(), info.schema(), info.name());
+            }
+        }
     }
 
     private void sequences(Figures figures, Actor actor) {

@@ -1,6 +1,7 @@
 package io.nextval.server.node;
 
 import io.nextval.server.api.SequenceApi;
+import io.nextval.server.cluster.BudgetKeeper;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.NodeGroups;
 import io.nextval.server.config.Auth;
@@ -145,6 +146,7 @@ public final class Node implements AutoCloseable {
         ClusterView joined = groups.join(listener.address(), http.address(), closing::get);
         meters.join(joined.members().stream().map(GroupMember::meters).toList());
         meters.slowCalls().nameBy((group, id) -> sequenceName(joined, group, id));
+        opened(new BudgetKeeper(joined));
         ClusterFigures figures =
                 opened(new ClusterFigures(joined, meters, listener::connections, tls, events));
         gate.open(opened(new Dispatcher(joined, figures, events)));

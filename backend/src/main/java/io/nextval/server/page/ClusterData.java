@@ -1,5 +1,6 @@
 package io.nextval.server.page;
 
+import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.figures.ClusterReport;
 import io.nextval.server.figures.ClusterReport.GroupReport;
@@ -25,7 +26,11 @@ final class ClusterData {
      * @param events the newest first
      */
     static HttpAnswer of(
-            ClusterReport report, List<SequenceInfo> nearEnds, List<Event> events, String user) {
+            ClusterReport report,
+            List<SequenceInfo> nearEnds,
+            List<Event> events,
+            String user,
+            Actor actor) {
         Json json = new Json();
         json.object(
                 () ->
@@ -33,7 +38,10 @@ final class ClusterData {
                                 .field("version", ServerVersion.current())
                                 .field("user", user)
                                 .field("tolerance", report.tolerance().text())
-                                .array("problems", report.problems(), ClusterData::problem)
+                                .array(
+                                        "problems",
+                                        report.problems(),
+                                        (out, found) -> problem(out, found, actor))
                                 .array("nearEnds", nearEnds, ClusterData::nearEnd)
                                 .array("nodes", report.nodes(), ClusterData::node)
                                 .array("groups", report.groups(), ClusterData::group)
@@ -43,8 +51,9 @@ final class ClusterData {
         return HttpAnswer.ok(HttpAnswer.JSON, json.toString());
     }
 
-    private static void problem(Json json, Problem problem) {
-        json.object(() -> json.field("text", problem.text()).field("advice", problem.advice()));
+    private static void problem(Json json, Problem problem, Actor actor) {
+        String text = problem.textFor(info -> SequenceData.mayRead(actor, info));
+        json.object(() -> json.field("text", text).field("advice", problem.advice()));
     }
 
     private static void nearEnd(Json json, SequenceInfo info) {

@@ -83,7 +83,8 @@ public final class Page implements AutoCloseable {
         return figures.look()
                 .thenCombine(
                         figures.events(),
-                        (report, happened) -> ClusterData.of(report, nearEnds, happened, user));
+                        (report, happened) ->
+                                ClusterData.of(report, nearEnds, happened, user, actor));
     }
 
     private CompletableFuture<HttpAnswer> sequences(HttpQuestion question) {

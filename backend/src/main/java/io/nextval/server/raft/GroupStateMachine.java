@@ -210,7 +210,17 @@ final class GroupStateMachine extends BaseStateMachine {
     public void reinitialize() throws IOException {
         snapshots.forceInstalled();
         setLastAppliedTermIndex(null);
-        loadSnapshot();
+        changing.lock();
+        try {
+            // The heap has no room for two states. Readers of sequences wait for the lock; the
+            // catalog is read without it, and is small.
+            if (group != GroupState.CATALOG_GROUP) {
+                state = GroupState.empty(group);
+            }
+            loadSnapshot();
+        } finally {
+            changing.unlock();
+        }
         getLifeCycle().transition(LifeCycle.State.STARTING);
         getLifeCycle().transition(LifeCycle.State.RUNNING);
         LOG.info("group {}: installed snapshot at log index {}", group, reportedIndex);

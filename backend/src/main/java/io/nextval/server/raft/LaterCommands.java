@@ -26,7 +26,10 @@ public enum LaterCommands {
     CREATIONS("reads creations?"),
 
     /** An explicit {@code SET REPLICAS 3}, which differs from the default. */
-    REPLICAS("reads replicas?");
+    REPLICAS("reads replicas?"),
+
+    /** What sets a group's memory budget. */
+    BUDGETS("reads budgets?");
 
     /** No name of a node, so that an older one, which takes it for a name, knows none of it. */
     private final String question;
@@ -45,7 +48,9 @@ public enum LaterCommands {
         if (isOfKeys(asked instanceof Command.ForDatabase of ? of.command() : asked)) {
             return KEYS;
         }
-        if (asked instanceof Command.ForDatabase || asked instanceof Command.UseSequence) {
+        if (asked instanceof Command.SetBudget) {
+            return BUDGETS;
+        } else if (asked instanceof Command.ForDatabase || asked instanceof Command.UseSequence) {
             return DATABASES;
         } else if (asked instanceof Command.BeginTask begin
                 && begin.task() instanceof Task.CreateSequences) {
@@ -88,6 +93,7 @@ public enum LaterCommands {
             case KEYS -> state.knowsKeys();
             case CREATIONS -> state.knowsCreations();
             case REPLICAS -> state.replicasSetting() == Replicas.EXPLICIT_THREE;
+            case BUDGETS -> state.memory().budget().isSet();
         };
     }
 }

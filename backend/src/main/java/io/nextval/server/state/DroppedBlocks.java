@@ -25,6 +25,7 @@ public final class DroppedBlocks<N extends Comparable<N>> {
                     Comparator.<End<N>>comparingLong(End::untilMillis).thenComparing(End::name));
 
     private long allUntilMillis;
+    private long heapBytes;
 
     public void add(N name, long untilMillis, long nowMillis) {
         if (untilMillis <= nowMillis) {
@@ -38,6 +39,8 @@ public final class DroppedBlocks<N extends Comparable<N>> {
             ends.add(new End<>(untilMillis, name));
             if (before != null) {
                 ends.remove(new End<>(before, name));
+            } else {
+                heapBytes += heapBytes(name);
             }
         }
     }
@@ -51,11 +54,24 @@ public final class DroppedBlocks<N extends Comparable<N>> {
     public void forget(long nowMillis) {
         while (!ends.isEmpty() && ends.first().untilMillis() <= nowMillis) {
             untilByName.remove(ends.first().name());
+            heapBytes -= heapBytes(ends.first().name());
             ends.pollFirst();
         }
         if (allUntilMillis <= nowMillis) {
             allUntilMillis = 0;
         }
+    }
+
+    /** What the entries count in {@link HeapBytes}. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    private long heapBytes(N name) {
+        return HeapBytes.NAMED_ENTRY
+                + (name instanceof SequenceName sequence
+                        ? HeapBytes.characters(sequence)
+                        : HeapBytes.characters(name.toString()));
     }
 
     public boolean isEmpty() {

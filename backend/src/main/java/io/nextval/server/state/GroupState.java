@@ -63,6 +63,7 @@ public final class GroupState {
     private final AccountCommands ofAccounts;
     private final TaskSteps steps;
     private final ClientTable clients = new ClientTable();
+    private final GroupMemory memory;
     private volatile long logTimeMillis;
     private volatile long appliedEntries;
     private volatile int keyCount;
@@ -77,6 +78,8 @@ public final class GroupState {
         ofDatabases = new DatabaseCommands(sequences, commands);
         ofAccounts = new AccountCommands(sequences);
         steps = new TaskSteps(sequences, locks);
+        memory = new GroupMemory(catalog, sequences, clients);
+        publishSizes();
     }
 
     /** The state of a group before its first entry. */
@@ -141,11 +144,12 @@ public final class GroupState {
         }
         logTimeMillis = now;
         appliedEntries = entry;
-        countKeys();
+        publishSizes();
         return Collections.unmodifiableList(Arrays.asList(answers));
     }
 
-    void countKeys() {
+    void publishSizes() {
+        memory.publish();
         keyCount = sequences.keys().table().size();
     }
 
@@ -168,7 +172,7 @@ public final class GroupState {
             return known;
         }
         if (clients.refuses(client, call)) {
-            return ClientRefusals.TOO_MANY_UNANSWERED;
+            return clients.refusal();
         }
         sequences.accountBook().askedBy(client.userId());
         Answer answer =
@@ -242,6 +246,10 @@ public final class GroupState {
             return clients.register(register.userId(), register.clientId(), now);
         } else if (command instanceof Command.Barrier) {
             return Answers.DONE;
+        } else if (command instanceof Command.SetBudget set) {
+            memory.set(new MemoryBudget(set.heapBytes(), set.dataBytes(), set.sideBytes()));
+            sequences.keys().sweepAhead(now);
+            return Answers.DONE;
         } else if (command instanceof Command.NumberFor number && group != CATALOG_GROUP) {
             sequences.accountBook().askedBy(number.userId());
             Answer answer = commands.numberFor(number, now);
@@ -307,6 +315,11 @@ public final class GroupState {
     /** How much the group holds. The applying thread only. */
     public GroupSize size() {
         return new GroupSize(sequences.size(), clients.size(), clients.recordedAnswers());
+    }
+
+    /** The group's memory budget and its use. Any thread. */
+    public GroupMemory memory() {
+        return memory;
     }
 
     /** The catalog's nodes, by id; empty in other groups. Any thread. */

@@ -26,6 +26,21 @@ public final class Refusals {
                         + " WITH ACCOUNTS has it keep them from the next number on.");
     }
 
+    /** The message of {@link #noMemory}. */
+    public static String noMemoryFor(String what) {
+        return "no room for " + what + ": the cluster's memory budget is used up";
+    }
+
+    /** For a command that would grow the data beyond the {@link MemoryBudget}. */
+    public static Answer.Rejected noMemory(String what) {
+        return rejected(
+                "54000",
+                noMemoryFor(what),
+                "Nothing was changed. The smallest heap in the cluster sets the budget.",
+                "Forget old accounts, shorten KEEP KEYS, drop sequences, or give every node a"
+                        + " larger heap. \"nextval status\" names the largest consumers.");
+    }
+
     static Answer otherKindOfGroup(int group, boolean catalog) {
         return rejected(
                 "NV005",

@@ -7,9 +7,11 @@ import java.util.zip.CRC32C;
  * What {@link SnapshotWriter} and {@link SnapshotReader} agree on.
  *
  * <pre>
- * snapshot  := "NXVS" | version u8 = 5 to 8 | group | log time | applied entries
+ * snapshot  := "NXVS" | version u8 = 5 to 9 | group | log time | applied entries
+ *            | budget, from version 9 on
  *            | catalog | sequences | locks | clients | keys, from version 8 on
  *            | CRC-32C of all before (4 bytes, big-endian)
+ * budget    := smallest heap | bytes for data | bytes beside it, see MemoryBudget
  * catalog   := n, node by id… | n, (first slot, last slot, group) by slot… | schemas | users
  *            | tasks | members, from version 7 on
  * members   := voters per group, see Replicas
@@ -76,14 +78,19 @@ public final class SnapshotFormat {
     /** The first that has keys, and options of sequences that came with them. */
     public static final int WITH_KEYS = 8;
 
-    static final int VERSION = WITH_KEYS;
+    /** The first that has a memory budget. */
+    public static final int WITH_BUDGET = 9;
+
+    static final int VERSION = WITH_BUDGET;
     static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}
 
     /** The oldest version that can hold the state. */
     static int versionOf(GroupState state) {
-        if (state.knowsKeys()) {
+        if (state.memory().budget().isSet()) {
+            return WITH_BUDGET;
+        } else if (state.knowsKeys()) {
             return WITH_KEYS;
         } else if (state.knowsMembers()) {
             return WITH_MEMBERS;

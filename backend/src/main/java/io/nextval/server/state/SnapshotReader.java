@@ -29,6 +29,12 @@ final class SnapshotReader {
         long logTimeMillis = in.readUpTo(Long.MAX_VALUE, "log time");
         long appliedEntries = in.readUpTo(Long.MAX_VALUE, "applied entries");
         GroupState state = new GroupState((int) group, logTimeMillis, appliedEntries);
+        if (version >= SnapshotFormat.WITH_BUDGET) {
+            long heapBytes = in.readUpTo(Long.MAX_VALUE, "heap bytes");
+            long dataBytes = in.readUpTo(Long.MAX_VALUE, "data bytes");
+            long sideBytes = in.readUpTo(Long.MAX_VALUE, "side bytes");
+            state.memory().set(new MemoryBudget(heapBytes, dataBytes, sideBytes));
+        }
         CatalogCodec.read(in, version, state.catalog(), logTimeMillis);
         boolean isCatalog = state.group() == GroupState.CATALOG_GROUP;
         in.require(isCatalog || CatalogCodec.blank(state.catalog()), "a catalog in another group");
@@ -40,8 +46,8 @@ final class SnapshotReader {
             Keys keys = state.sequences().keys();
             int count = KeysCodec.readBefore(in, keys, logTimeMillis);
             KeysCodec.read(in, keys, count, logTimeMillis);
-            state.countKeys();
         }
+        state.publishSizes();
         in.require(in.remaining() == 0, in.remaining() + " bytes too many");
         in.require(
                 version == SnapshotFormat.versionOf(state),

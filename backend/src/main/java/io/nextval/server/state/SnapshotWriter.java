@@ -46,6 +46,12 @@ public final class SnapshotWriter {
         before.writeSigned(state.group());
         before.writeUnsigned(logTimeMillis);
         before.writeUnsigned(state.appliedEntries());
+        if (version >= SnapshotFormat.WITH_BUDGET) {
+            MemoryBudget budget = state.memory().budget();
+            before.writeUnsigned(budget.heapBytes());
+            before.writeUnsigned(budget.dataBytes());
+            before.writeUnsigned(budget.sideBytes());
+        }
         CatalogCodec.write(before, version, state.catalog());
         SequenceTableCodec.writeBefore(before, table);
         sequences = table.view();

@@ -2,7 +2,8 @@ package io.nextval.server.state;
 
 /**
  * The limits of a group's state. All nodes must agree on them: they decide what a log entry does.
- * Together they keep a snapshot below 2 GiB.
+ * Together they keep a snapshot below 2 GiB. A {@link MemoryBudget} sets lower ones for a small
+ * heap.
  */
 public final class StateLimits {
     /** A client that was idle for longer than this, in log time, is forgotten. */
@@ -49,6 +50,9 @@ public final class StateLimits {
      * 54000 beyond.
      */
     public static final long ACCOUNT_BYTES_PER_GROUP_MAX = 268_435_456;
+
+    /** The most that {@link MemoryBudget#reasonReserveBytes} is. */
+    public static final long REASON_RESERVE_BYTES_MAX = 16_777_216;
 
     /** Numbers that one request draws from a sequence with accounts; 54000 beyond. */
     public static final int ACCOUNTS_PER_DRAW_MAX = 100_000;

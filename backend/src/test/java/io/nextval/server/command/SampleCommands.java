@@ -33,6 +33,7 @@ final class SampleCommands {
         all.addAll(members());
         all.addAll(keys());
         all.addAll(creations());
+        all.add(new Command.SetBudget(1, 0, Long.MAX_VALUE));
         return all;
     }
 

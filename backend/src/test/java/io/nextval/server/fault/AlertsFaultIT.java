@@ -54,6 +54,7 @@ class AlertsFaultIT {
                     "NextvalCallsRefused",
                     "NextvalCertificateExpires",
                     "NextvalDiskFilling",
+                    "NextvalMemoryFilling",
                     "NextvalOverloaded",
                     "NextvalSequenceEnds",
                     "NextvalSlowCommit",
@@ -68,6 +69,8 @@ class AlertsFaultIT {
     private static final Pattern NAME = Pattern.compile("- alert: (\\w+)");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String DRAW_MOST = "SELECT NEXTVAL('small') FROM generate_series(1, 900)";
+    private static final String DRAW_ACCOUNTS =
+            "SELECT NEXTVAL('invoices') FROM generate_series(1, 50000)";
     private static final String MANY_ROWS =
             "SELECT count(*) FROM information_schema.columns a, information_schema.columns b";
 
@@ -125,6 +128,7 @@ class AlertsFaultIT {
                     once(() -> certificate(authority, "1")));
             expect(prometheus, Set.of("NextvalDiskFilling"), once(() -> disk.fill(0.015)));
             disk.empty();
+            fillMemory(prometheus, cluster.url());
             expect(prometheus, Set.of("NextvalOverloaded"), () -> askTooMuch(node));
         }
         assertThat(fired).isEqualTo(OF_ONE_NODE);
@@ -225,6 +229,21 @@ class AlertsFaultIT {
                 prometheus,
                 Set.of("NextvalCallsRefused"),
                 () -> Sql.failure(url, "SELECT NEXTVAL('no_such_sequence')"));
+    }
+
+    private void fillMemory(Prometheus prometheus, String url) throws Exception {
+        Sql.execute(url, "CREATE SEQUENCE invoices WITH ACCOUNTS");
+        // 2,400,000 open numbers take 110 of the 130 MiB that a heap of 384 MiB gives to data.
+        for (int i = 0; i < 48; i++) {
+            await().atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> Sql.execute(url, DRAW_ACCOUNTS));
+        }
+        expect(prometheus, Set.of("NextvalMemoryFilling"), () -> {});
+        await("the largest consumer")
+                .atMost(LIMIT)
+                .until(() -> prometheus.firing().toString().contains("sequence public.invoices"));
     }
 
     private void drawSlowly(Prometheus prometheus, String url, FaultyMachine disk)

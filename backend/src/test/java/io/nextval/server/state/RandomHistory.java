@@ -39,6 +39,14 @@ final class RandomHistory {
     /** The highest task that was started, or that a sequencer group was asked to prepare. */
     private long lastTask;
 
+    private boolean budgeted;
+
+    /** From now on some entries set memory budgets, small enough to be reached. */
+    RandomHistory withBudgets() {
+        budgeted = true;
+        return this;
+    }
+
     RandomHistory(long seed, boolean catalog) {
         random = new SplittableRandom(seed);
         this.catalog = catalog;
@@ -85,6 +93,8 @@ final class RandomHistory {
         int kind = random.nextInt(100);
         if (random.nextInt(10) == 0) {
             return numberFor();
+        } else if (budgeted && random.nextInt(30) == 0) {
+            return new Command.SetBudget(1, random.nextInt(12_000), 4_000 + random.nextInt(40_000));
         } else if (kind < 6) {
             UUID clientId = new UUID(0, random.nextInt(CLIENTS));
             return new Command.RegisterClient(random.nextInt(2), clientId);

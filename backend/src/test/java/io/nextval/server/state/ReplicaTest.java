@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 class ReplicaTest {
     private static long retries;
     private static long grants;
+    private static long noMemory;
     private static long helds;
     private static long ended;
     private static long sameNumbers;
@@ -34,11 +35,35 @@ class ReplicaTest {
         replay(GroupState.CATALOG_GROUP, seed);
     }
 
+    /** What a restored replica counts is what the leader counted step by step. */
+    @Property(tries = 400)
+    void replicasAgreeOnTheirMemoryUseUnderSmallBudgets(
+            @ForAll long seed, @ForAll boolean catalog) {
+        RandomHistory history = new RandomHistory(seed, catalog).withBudgets();
+        GroupState leader = GroupState.empty(catalog ? GroupState.CATALOG_GROUP : 1);
+        for (int entry = 0; entry < 60; entry++) {
+            GroupState restored = GroupState.restore(leader.snapshot());
+            assertThat(restored.memory().usage()).isEqualTo(leader.memory().usage());
+            assertThat(restored.memory().dataBytes())
+                    .isEqualTo(leader.memory().usage().dataBytes());
+            Batch batch = history.nextBatch();
+            List<Answer> answers = leader.apply(batch);
+            history.answered(batch, answers);
+            assertThat(restored.apply(decode(BatchCodec.encode(batch)))).isEqualTo(answers);
+            assertThat(restored.snapshot()).isEqualTo(leader.snapshot());
+            noMemory +=
+                    answers.stream()
+                            .filter(a -> Requests.messageOf(a).contains("memory budget"))
+                            .count();
+        }
+    }
+
     /** A history in which nothing happens would prove nothing. */
     @AfterContainer
     static void hadSomethingToCheck() {
         assertThat(retries).isGreaterThan(5_000);
         assertThat(grants).isGreaterThan(5_000);
+        assertThat(noMemory).isGreaterThan(100);
         assertThat(helds).isGreaterThan(50);
         assertThat(ended).isGreaterThan(30);
         assertThat(sameNumbers).isGreaterThan(100);

@@ -106,17 +106,17 @@ class SnapshotTest {
         assertRefused(other, "snapshot: no \"NXVS\" at byte 4");
 
         byte[] newer = snapshot.clone();
-        newer[4] = 9;
+        newer[4] = 10;
         assertRefused(
                 newer,
-                "snapshot: its format version 9 is newer than what this node reads (5 to 8), so a"
+                "snapshot: its format version 10 is newer than what this node reads (5 to 9), so a"
                         + " newer version of Nextval wrote it: use that one");
 
         byte[] older = snapshot.clone();
         older[4] = 4;
         assertRefused(
                 older,
-                "snapshot: its format version 4 is older than what this node reads (5 to 8), so a"
+                "snapshot: its format version 4 is older than what this node reads (5 to 9), so a"
                         + " build before the first release wrote it: use that build with this data"
                         + " folder, or create its sequences in a new cluster, each with START"
                         + " beyond its last value");

@@ -89,7 +89,7 @@ public final class CatalogRows {
             case SETTINGS -> snapshot.settings().stream().map(s -> setting(s, session)).iterator();
             case EVENTS -> snapshot.events().stream().map(FigureRows::event).iterator();
             case ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->
-                    FigureRows.of(view, snapshot.figures()).iterator();
+                    FigureRows.of(view, snapshot.figures(), run.session().actor()).iterator();
             case DUMP_CATALOG, DUMP_SEQUENCES -> DumpRows.of(view, run).iterator();
             default -> PgRows.of(view, run).iterator();
         };

@@ -1,10 +1,13 @@
 package io.nextval.server.catalog.view;
 
+import io.nextval.server.catalog.run.Actor;
+import io.nextval.server.command.Privileges;
 import io.nextval.server.figures.ClusterReport;
 import io.nextval.server.figures.ClusterReport.GroupReport;
 import io.nextval.server.figures.ClusterReport.NodeReport;
 import io.nextval.server.figures.NodeFigures;
 import io.nextval.server.figures.NodeFigures.Follower;
+import io.nextval.server.figures.Problem;
 import io.nextval.server.figures.Rates;
 import io.nextval.server.figures.Second;
 import io.nextval.server.observe.Events.Event;
@@ -24,18 +27,22 @@ final class FigureRows {
 
     private FigureRows() {}
 
-    static Stream<@Nullable Object[]> of(CatalogView view, ClusterReport report) {
+    static Stream<@Nullable Object[]> of(CatalogView view, ClusterReport report, Actor actor) {
         return switch (view) {
             case ACTIVITY -> report.nodes().stream().map(FigureRows::node);
             case ACTIVITY_HISTORY ->
                     IntStream.range(0, report.seconds().size())
                             .mapToObj(i -> second(i + 1L, report.seconds().get(i)));
             case MEMBERS -> report.groups().stream().flatMap(FigureRows::members);
-            case PROBLEMS ->
-                    report.problems().stream()
-                            .map(p -> row(p.kind().label(), p.subject(), p.text(), p.advice()));
+            case PROBLEMS -> report.problems().stream().map(p -> problem(p, actor));
             default -> throw new IllegalArgumentException(view.viewName());
         };
+    }
+
+    private static @Nullable Object[] problem(Problem problem, Actor actor) {
+        String text =
+                problem.textFor(info -> actor.may(Privileges.USAGE | Privileges.SELECT, info));
+        return row(problem.kind().label(), problem.subject(), text, problem.advice());
     }
 
     static @Nullable Object[] event(Event event) {

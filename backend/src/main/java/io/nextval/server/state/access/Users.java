@@ -1,9 +1,12 @@
 package io.nextval.server.state.access;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
+import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.UserInfo;
@@ -25,13 +28,22 @@ import java.util.function.ToIntFunction;
 public final class Users {
     private static final String NONE = "";
 
+    /** Each user counts with the longest name and verifier, so that ALTER USER never needs room. */
+    private static final int USER_BYTES =
+            HeapBytes.NAMED_ENTRY
+                    + 2 * CommandLimits.NAME_BYTES_MAX
+                    + CommandLimits.VERIFIER_BYTES_MAX;
+
     private final TreeMap<String, UserInfo> byName = new TreeMap<>();
     private final TreeMap<Long, UserInfo> byId = new TreeMap<>();
     private volatile List<UserInfo> list = List.of();
     private volatile List<UserInfo> listById = List.of();
     private long lastId;
 
-    public Answer create(Command.CreateUser command, Caller caller) {
+    /**
+     * @param roomBytes what the memory budget has left; the first user is created regardless
+     */
+    public Answer create(Command.CreateUser command, Caller caller, long roomBytes) {
         String name = command.name();
         if (name.equals("public") || name.equals("none")) {
             return AccessRefusals.reservedUser(name);
@@ -44,6 +56,8 @@ public final class Users {
             return AccessRefusals.userExists(name);
         } else if (byName.size() >= StateLimits.USERS_MAX) {
             return AccessRefusals.tooManyUsers();
+        } else if (!byName.isEmpty() && USER_BYTES > roomBytes) {
+            return Refusals.noMemory("another user");
         }
         lastId = Math.addExact(lastId, 1);
         put(new UserInfo(lastId, name, command.superuser(), command.verifier()));
@@ -159,6 +173,11 @@ public final class Users {
     void publish() {
         list = List.copyOf(byName.values());
         listById = List.copyOf(byId.values());
+    }
+
+    /** What the users count in {@link HeapBytes}. */
+    public long heapBytes() {
+        return (long) byName.size() * USER_BYTES;
     }
 
     /** All users, by name. Any thread. */

@@ -2,6 +2,7 @@ package io.nextval.server.state.accounts;
 
 import io.nextval.server.state.Account;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.HeapBytes;
 import io.nextval.wire.codec.ByteReader;
 
 import java.nio.ByteBuffer;
@@ -16,6 +17,9 @@ final class AccountPage {
     static final int ACCOUNTS_MAX = 512;
 
     private static final int ACCOUNTS_MIN = 8;
+
+    /** An {@link Account} and the reference to it. */
+    private static final int OBJECT_BYTES = 68;
 
     /** That of {@link Accounts} which may change the page; all others copy it. */
     final Object owner;
@@ -87,6 +91,14 @@ final class AccountPage {
 
     int bytes() {
         return bytes;
+    }
+
+    /** Roughly the heap that the page takes while it is unpacked. */
+    long unpackedBytes() {
+        long texts = bytes - (long) count * AccountBytes.EACH;
+        return (long) count * OBJECT_BYTES
+                + Math.min(texts, 2L * count) * HeapBytes.STRING
+                + 2 * texts;
     }
 
     long first() {

@@ -3,6 +3,7 @@ package io.nextval.server.state.accounts;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.AccountList;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.HeapBytes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +120,7 @@ public final class Accounts implements AccountList {
             number += increment;
         }
         book.take(count * (AccountBytes.EACH + AccountBytes.of(key)));
+        book.opened(count);
     }
 
     /** What the accounts of numbers that are about to be drawn will count for the limit. */
@@ -153,6 +155,7 @@ public final class Accounts implements AccountList {
         }
         add(page);
         book.take(page.bytes());
+        book.opened(page.open());
     }
 
     AccountPage page(int index) {
@@ -283,6 +286,7 @@ public final class Accounts implements AccountList {
         int before = page.bytes();
         page.end(index, page.accounts()[index].ended(reason, nowMillis, book.user()));
         book.take(page.bytes() - before);
+        book.opened(-1);
         while (firstOpen < pageCount && page(firstOpen).open() == 0) {
             firstOpen++;
         }
@@ -333,6 +337,25 @@ public final class Accounts implements AccountList {
             bytes += page(i).bytes();
         }
         return bytes;
+    }
+
+    /** The same with what open numbers have reserved, see {@link AccountBook#heapBytes}. */
+    public long heapBytes() {
+        return bytes() + open() * HeapBytes.PREPAID_REASON;
+    }
+
+    private long open() {
+        long open = 0;
+        for (int i = firstOpen; i < pageCount; i++) {
+            open += page(i).open();
+        }
+        return open;
+    }
+
+    /** Takes all accounts out of the book; the sequence keeps them no more. */
+    public void close(AccountBook book) {
+        book.take(-bytes());
+        book.opened(-open());
     }
 
     /** The last number whose account was forgotten, null if none was. */

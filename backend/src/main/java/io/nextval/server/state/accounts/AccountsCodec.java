@@ -59,7 +59,7 @@ public final class AccountsCodec {
                     "accounts that nobody packs so,");
             check(in, page, accounts, nowMillis);
             accounts.restored(page, packed, book);
-            in.require(book.hasRoom(0), "too many accounts");
+            in.require(book.isPossible(), "too many accounts");
         }
         return accounts;
     }

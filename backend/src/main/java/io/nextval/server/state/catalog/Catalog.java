@@ -6,6 +6,8 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.MemoryBudget;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SchemaInfo;
@@ -35,6 +37,22 @@ public final class Catalog {
     private final Schemas schemas = new Schemas();
     private final Users users = new Users();
     private final TaskQueue tasks = new TaskQueue(schemas);
+    private long dataBytesMax = Long.MAX_VALUE;
+
+    public void setBudget(MemoryBudget budget) {
+        dataBytesMax = budget.dataBytes();
+        tasks.setBytesMax(budget.taskBytesMax());
+    }
+
+    /** What users and schemas count toward {@link MemoryBudget#dataBytes}. */
+    public long dataBytes() {
+        return users.heapBytes() + schemas.heapBytes();
+    }
+
+    /** How many more bytes they may take; below 0 if they exceed the budget. */
+    private long roomBytes() {
+        return dataBytesMax - dataBytes();
+    }
 
     /** Forgets what nobody can ask for any more. */
     public void forget(long nowMillis) {
@@ -80,7 +98,7 @@ public final class Catalog {
         } else if (command instanceof Command.GrantOnSchemas grant) {
             return grant(grant.schemas(), grant.change(), caller);
         } else if (command instanceof Command.CreateUser create) {
-            return users.create(create, caller);
+            return users.create(create, caller, roomBytes());
         } else if (command instanceof Command.AlterUser alter) {
             return users.alter(alter, caller);
         } else if (command instanceof Command.DropUser drop) {
@@ -101,7 +119,7 @@ public final class Catalog {
         }
         return tasks.concerns(command.name())
                 ? Answers.BUSY
-                : schemas.create(command.name(), command.ifNotExists(), caller.id());
+                : schemas.create(command.name(), command.ifNotExists(), caller.id(), roomBytes());
     }
 
     /**
@@ -122,6 +140,7 @@ public final class Catalog {
         }
         List<SchemaInfo> changes = new ArrayList<>();
         List<NoticeText> warnings = new ArrayList<>();
+        long moreGrants = 0;
         for (SchemaInfo schema : found) {
             String name = schema.name();
             Access access = schema.access();
@@ -137,11 +156,15 @@ public final class Catalog {
                 return AccessRefusals.tooManyGrants("schema " + name);
             }
             changes.add(schema.with(changed));
+            moreGrants += changed.grants().size() - access.grants().size();
         }
         for (long user : changes.isEmpty() ? List.<Long>of() : change.userIds()) {
             if (user != Privileges.PUBLIC && users.byId(user) == null) {
                 return AccessRefusals.unknownUser(user);
             }
+        }
+        if (!change.revoke() && moreGrants > 0 && moreGrants * HeapBytes.GRANT > roomBytes()) {
+            return Refusals.noMemory("more grants");
         }
         changes.forEach(schemas::put);
         return warnings.isEmpty() ? Answers.DONE : new Answer.Done(Answers.few(warnings));

@@ -5,6 +5,8 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.DroppedBlocks;
+import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.server.state.StateLimits;
 
@@ -25,13 +27,14 @@ public final class Schemas {
     private final TreeMap<String, SchemaInfo> byName = new TreeMap<>();
     private final DroppedBlocks<String> droppedBlocks = new DroppedBlocks<>();
     private long lastId;
+    private long heapBytes;
     private volatile List<SchemaInfo> list = List.of();
 
     Schemas() {
         put(NEW_PUBLIC);
     }
 
-    Answer create(String name, boolean ifNotExists, long owner) {
+    Answer create(String name, boolean ifNotExists, long owner, long roomBytes) {
         if (reserved(name)) {
             return CatalogRefusals.reservedSchema(name);
         }
@@ -40,6 +43,8 @@ public final class Schemas {
         }
         if (byName.size() >= StateLimits.SCHEMAS_MAX) {
             return CatalogRefusals.tooManySchemas();
+        } else if (HeapBytes.NAMED_ENTRY + HeapBytes.characters(name) > roomBytes) {
+            return Refusals.noMemory("another schema");
         }
         lastId = Math.addExact(lastId, 1);
         put(new SchemaInfo(name, lastId, owner, List.of()));
@@ -90,6 +95,19 @@ public final class Schemas {
 
     private void publish() {
         list = List.copyOf(byName.values());
+        heapBytes = 0;
+        for (SchemaInfo schema : list) {
+            heapBytes +=
+                    schema.id() == 0
+                            ? 0
+                            : HeapBytes.NAMED_ENTRY + HeapBytes.characters(schema.name());
+            heapBytes += (long) schema.grants().size() * HeapBytes.GRANT;
+        }
+    }
+
+    /** What the schemas count in {@link HeapBytes}; public, which every group has, is free. */
+    long heapBytes() {
+        return heapBytes + droppedBlocks.heapBytes();
     }
 
     /** By name. Any thread. */

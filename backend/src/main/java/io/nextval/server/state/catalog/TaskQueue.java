@@ -56,6 +56,8 @@ public final class TaskQueue {
     /** Roughly what open tasks and outcomes take. */
     private long bytes;
 
+    private long bytesMax = StateLimits.TASK_BYTES_MAX;
+
     private volatile @Nullable TaskInfo current;
 
     /** What the client of the current task will be told, once it is decided. */
@@ -67,9 +69,18 @@ public final class TaskQueue {
         this.schemas = schemas;
     }
 
+    void setBytesMax(long limit) {
+        bytesMax = limit;
+    }
+
+    /** Roughly what open tasks and outcomes take. */
+    public long bytes() {
+        return bytes;
+    }
+
     /** Queues a task whose outcome goes with its ticket. */
     Answer begin(Task task, Caller caller, long nowMillis) {
-        if (bytes >= StateLimits.TASK_BYTES_MAX
+        if (bytes >= bytesMax
                 || open.size() >= StateLimits.OPEN_TASKS_MAX
                 || open.size() + outcomes.size() >= StateLimits.TASK_OUTCOMES_MAX) {
             return Answers.BUSY;

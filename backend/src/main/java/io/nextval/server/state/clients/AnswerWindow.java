@@ -21,8 +21,10 @@ public final class AnswerWindow {
     private static final Answer[] NO_ANSWERS = {};
     private static final int CAPACITY_MIN = 8;
 
-    /** More than this is given back when the window is empty. */
-    private static final int CAPACITY_KEPT = 64;
+    /**
+     * Larger arrays shrink when they are mostly empty, so that they stay within what is counted.
+     */
+    private static final int CAPACITY_KEPT = 16;
 
     private long[] calls = NO_CALLS;
     private @Nullable Answer[] answers = NO_ANSWERS;
@@ -92,10 +94,9 @@ public final class AnswerWindow {
         if (head == tail) {
             head = 0;
             tail = 0;
-            if (calls.length > CAPACITY_KEPT) {
-                calls = NO_CALLS;
-                answers = NO_ANSWERS;
-            }
+        }
+        if (calls.length > CAPACITY_KEPT && calls.length > 4 * size()) {
+            resize(Math.max(CAPACITY_KEPT, 2 * size()));
         }
         return dropped;
     }
@@ -107,15 +108,21 @@ public final class AnswerWindow {
             System.arraycopy(calls, head, calls, 0, size);
             System.arraycopy(answers, head, answers, 0, size);
             Arrays.fill(answers, size, tail, null);
+            head = 0;
+            tail = size;
         } else {
-            int capacity = Math.max(CAPACITY_MIN, 2 * size);
-            long[] moreCalls = new long[capacity];
-            Answer[] moreAnswers = new Answer[capacity];
-            System.arraycopy(calls, head, moreCalls, 0, size);
-            System.arraycopy(answers, head, moreAnswers, 0, size);
-            calls = moreCalls;
-            answers = moreAnswers;
+            resize(Math.max(CAPACITY_MIN, 2 * size));
         }
+    }
+
+    private void resize(int capacity) {
+        int size = size();
+        long[] newCalls = new long[capacity];
+        Answer[] newAnswers = new Answer[capacity];
+        System.arraycopy(calls, head, newCalls, 0, size);
+        System.arraycopy(answers, head, newAnswers, 0, size);
+        calls = newCalls;
+        answers = newAnswers;
         head = 0;
         tail = size;
     }

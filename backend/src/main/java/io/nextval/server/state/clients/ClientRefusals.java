@@ -22,12 +22,27 @@ public final class ClientRefusals {
                             + " bytes for everybody's than are left.",
                     "Settle earlier calls by raising answeredBelow.");
 
+    /** The same where the memory budget sets the group's limit. */
+    static final Answer TOO_MANY_UNANSWERED_FOR_HEAP =
+            Refusals.rejected(
+                    "54000",
+                    "too many unsettled calls",
+                    "A group keeps "
+                            + StateLimits.ANSWERS_PER_CLIENT_MAX
+                            + " answers of one client, and "
+                            + StateLimits.ANSWER_BYTES_PER_CLIENT_MAX
+                            + " bytes of them; the smallest heap in the cluster limits the answers"
+                            + " of all clients, and one user gets at most half of that.",
+                    "Settle earlier calls by raising answeredBelow, or give every node a larger heap.");
+
     private ClientRefusals() {}
 
-    static Answer tooManyClients() {
+    static Answer tooManyClients(int limit) {
         return tooManyClients(
-                "too many clients in this group: the limit is " + StateLimits.CLIENTS_PER_GROUP_MAX,
-                "");
+                "too many clients in this group: the limit is " + limit,
+                limit < StateLimits.CLIENTS_PER_GROUP_MAX
+                        ? "The smallest heap in the cluster sets this limit."
+                        : "");
     }
 
     private static Answer tooManyClients(String message, String detail) {

@@ -1,6 +1,7 @@
 package io.nextval.server.state.clients;
 
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.MemoryBudget;
 import io.nextval.server.state.StateLimits;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,15 @@ public final class ClientTable {
 
     private long answerBytes;
 
+    private int clientsMax = StateLimits.CLIENTS_PER_GROUP_MAX;
+    private long answerBytesMax = StateLimits.ANSWER_BYTES_PER_GROUP_MAX;
+
+    /** Lowers or raises the limits; clients and answers beyond them stay. */
+    public void setBudget(MemoryBudget budget) {
+        clientsMax = budget.clientsMax();
+        answerBytesMax = budget.answerBytesMax();
+    }
+
     /** Forgets every client that was not seen for longer than the retention. */
     public void evictIdle(long nowMillis) {
         ClientRecord client = oldest;
@@ -61,11 +71,11 @@ public final class ClientTable {
         if (known != null) {
             seen(known, nowMillis);
             return new Answer.Registered(known.registration);
-        } else if (size() >= StateLimits.CLIENTS_PER_GROUP_MAX) {
-            return ClientRefusals.tooManyClients();
+        } else if (size() >= clientsMax) {
+            return ClientRefusals.tooManyClients(clientsMax);
         }
         UserShare share = share(userId);
-        if (!share.mayGrow(share.clients, StateLimits.CLIENTS_PER_GROUP_MAX - size())) {
+        if (!share.mayGrow(share.clients, clientsMax - size())) {
             return ClientRefusals.tooManyClientsOfUser(share.clients);
         }
         long registration;
@@ -111,9 +121,7 @@ public final class ClientTable {
 
     private boolean hasBytesLeft(ClientRecord client) {
         return client.answers.bytes() < StateLimits.ANSWER_BYTES_PER_CLIENT_MAX
-                && client.share.mayGrow(
-                        client.share.answerBytes,
-                        StateLimits.ANSWER_BYTES_PER_GROUP_MAX - answerBytes);
+                && client.share.mayGrow(client.share.answerBytes, answerBytesMax - answerBytes);
     }
 
     public void record(ClientRecord client, long call, Answer answer) {
@@ -143,6 +151,18 @@ public final class ClientTable {
 
     public int size() {
         return byClientId.size();
+    }
+
+    /** The answer to a call that {@link #refuses}. */
+    public Answer refusal() {
+        return answerBytesMax == StateLimits.ANSWER_BYTES_PER_GROUP_MAX
+                ? ClientRefusals.TOO_MANY_UNANSWERED
+                : ClientRefusals.TOO_MANY_UNANSWERED_FOR_HEAP;
+    }
+
+    /** What the recorded answers of all clients take. */
+    public long answerBytes() {
+        return answerBytes;
     }
 
     public int recordedAnswers() {

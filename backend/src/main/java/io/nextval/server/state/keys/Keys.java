@@ -22,6 +22,9 @@ public final class Keys {
     /** From so many keys on, each entry of the log sweeps. */
     private static final int SCARCE = StateLimits.KEYS_PER_GROUP_MAX / 8 * 7;
 
+    /** How many keys {@link #sweepAhead} looks at: a few milliseconds of work at most. */
+    public static final int SWEPT_AHEAD = 65_536;
+
     /** The sequences whose keys these are. */
     public interface Owners {
         /** For how many seconds keys of this history are kept; -1 if it has ended. */
@@ -85,11 +88,26 @@ public final class Keys {
         if (due > sweptAt || table.size() >= SCARCE) {
             // After a long silence there is no more to do than once around.
             sweptAt = Math.min(due, Math.max(sweptAt + 1, due - KeyTable.SEGMENTS));
-            sweptSegment = (sweptSegment + 1) % KeyTable.SEGMENTS;
-            nowSeconds = nowMillis / 1_000;
-            askedHistory = 0;
-            table.sweep(sweptSegment, this::isUseless);
+            sweepNext(nowMillis);
         }
+    }
+
+    /** Sweeps many segments at once, to give memory back without waiting for the clock. */
+    public void sweepAhead(long nowMillis) {
+        if (table.size() > 0) {
+            long segments =
+                    (long) KeyTable.SEGMENTS * SWEPT_AHEAD / Math.max(table.size(), SWEPT_AHEAD);
+            for (long i = 0; i < segments; i++) {
+                sweepNext(nowMillis);
+            }
+        }
+    }
+
+    private void sweepNext(long nowMillis) {
+        sweptSegment = (sweptSegment + 1) % KeyTable.SEGMENTS;
+        nowSeconds = nowMillis / 1_000;
+        askedHistory = 0;
+        table.sweep(sweptSegment, this::isUseless);
     }
 
     private boolean isUseless(long mark) {

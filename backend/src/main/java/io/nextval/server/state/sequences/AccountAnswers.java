@@ -1,6 +1,7 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
@@ -93,5 +94,15 @@ final class AccountAnswers {
                 "Forget the accounts of old numbers, as in SELECT forget('"
                         + sequence.name().display().replace("'", "''")
                         + "', 4711).");
+    }
+
+    static Answer reasonTooLong() {
+        return Refusals.rejected(
+                LIMIT_EXCEEDED,
+                "no room for a long reason: the memory for accounts and its reserve are used up",
+                "Nothing was changed.",
+                "Give a reason of at most "
+                        + HeapBytes.PREPAID_REASON
+                        + " bytes, which always fits, or forget old accounts first.");
     }
 }

@@ -3,6 +3,8 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.Command;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.MemoryBudget;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
@@ -12,6 +14,9 @@ import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 
 import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * What sequences that keep accounts are told of their numbers: whoever may draw them may say what
@@ -28,13 +33,23 @@ public final class AccountCommands {
 
     /** Why so many numbers can not be drawn now; null if they can. */
     static @Nullable Answer refusal(
-            Sequence sequence, long count, @Nullable String key, AccountBook book) {
+            Sequence sequence, long count, @Nullable String key, SequenceTable table) {
         if (sequence.accounts() == null || count < 1) {
             return null;
         } else if (count > StateLimits.ACCOUNTS_PER_DRAW_MAX) {
             return AccountAnswers.tooManyAtOnce(sequence.name(), count);
         }
-        return book.hasRoom(Accounts.bytesOf(count, key)) ? null : AccountAnswers.full(sequence);
+        long bytes = Accounts.bytesOf(count, key);
+        if (!table.memory().budget().isSet()) {
+            return table.accountBook().hasRoom(bytes) ? null : AccountAnswers.full(sequence);
+        }
+        bytes += count * HeapBytes.PREPAID_REASON;
+        if (table.accountBook().heapBytes() + bytes > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
+            return AccountAnswers.full(sequence);
+        }
+        return table.memory().hasRoom(bytes + (key == null ? 0 : HeapBytes.KEY))
+                ? null
+                : Refusals.noMemory("more accounts");
     }
 
     /** Opens the accounts of what was drawn. */
@@ -77,8 +92,10 @@ public final class AccountCommands {
             }
         }
         AccountBook book = table.accountBook();
-        if (reason != null && !book.hasRoom(Accounts.bytesOf(command.numbers().size(), reason))) {
-            return AccountAnswers.full(sequence);
+        Answer noRoom =
+                reason == null ? null : noRoom(sequence, accounts, command.numbers(), reason);
+        if (noRoom != null) {
+            return noRoom;
         }
         long ended = 0;
         for (long number : command.numbers()) {
@@ -89,6 +106,40 @@ public final class AccountCommands {
             }
         }
         return new Answer.Granted(sequence.id(), ended, 1, 0, null);
+    }
+
+    /**
+     * Under a budget, each open number has paid for a short reason, so that it can always be made
+     * void and then forgotten. Longer reasons may use a reserve beyond the limits.
+     */
+    private @Nullable Answer noRoom(
+            Sequence sequence, Accounts accounts, List<Long> numbers, String reason) {
+        AccountBook book = table.accountBook();
+        MemoryBudget budget = table.memory().budget();
+        if (!budget.isSet()) {
+            return book.hasRoom(Accounts.bytesOf(numbers.size(), reason))
+                    ? null
+                    : AccountAnswers.full(sequence);
+        }
+        long unpaid =
+                (long) reason.getBytes(StandardCharsets.UTF_8).length - HeapBytes.PREPAID_REASON;
+        long reserve = budget.reasonReserveBytes();
+        if (unpaid <= 0 || fits(unpaid * numbers.size() - reserve)) {
+            return null;
+        }
+        long open =
+                numbers.stream()
+                        .distinct()
+                        .filter(number -> accounts.ending(number, reason) == Accounts.Ending.ENDED)
+                        .count();
+        return open == 0 || fits(unpaid * open - reserve) ? null : AccountAnswers.reasonTooLong();
+    }
+
+    /** Whether both limits hold after a change by so many bytes, which may be negative. */
+    private boolean fits(long more) {
+        return table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
+                && table.accountBook().heapBytes() + more
+                        <= StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
     }
 
     private static @Nullable Answer refusal(

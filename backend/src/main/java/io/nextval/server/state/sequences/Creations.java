@@ -3,6 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.Target;
+import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.StateLimits;
@@ -35,17 +36,21 @@ final class Creations {
     Finding free(List<NewSequence> sequences) {
         List<Target> free = new ArrayList<>();
         long held = 0;
+        long bytes = 0;
         int room = StateLimits.SEQUENCES_PER_GROUP_MAX - table.size();
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
             SequenceDefinition definition = sequence.definition();
+            long more = HeapBytes.sequence(name, definition.accounts());
             if (table.look(name) == null
+                    && table.memory().hasRoom(bytes + more)
                     && free.size() < room
                     && table.hasIdsLeft(slot(name))
                     && DefinitionCheck.problemOf(definition) == null
                     && (!definition.ordered() || definition.cache() <= 1)
                     && table.droppedNumbers().notice(name, definition) == null) {
                 free.add(sequence.target());
+                bytes += more;
                 held = Math.max(held, table.droppedBlocks().untilMillis(name) - nowMillis);
             }
         }

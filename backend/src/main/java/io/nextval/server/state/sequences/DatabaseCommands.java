@@ -48,8 +48,13 @@ public final class DatabaseCommands {
         } else if (!caller.may(SequenceCommands.DRAW, sequence.access())) {
             return AccessRefusals.denied("sequence " + name.name());
         }
-        table.databases().add(name, command.database(), sequence.isCalled(), nowMillis);
+        note(name, command.database(), sequence.isCalled(), nowMillis);
         return Answers.DONE;
+    }
+
+    private void note(SequenceName name, String database, boolean drawn, long nowMillis) {
+        long bytesMax = table.memory().budget().databaseBytesMax();
+        table.databases().add(name, database, drawn, nowMillis, bytesMax);
     }
 
     public Answer execute(Command.ForDatabase asked, Caller caller, long nowMillis) {
@@ -91,7 +96,7 @@ public final class DatabaseCommands {
                         nowMillis);
         if (told(answer) instanceof Answer.Done) {
             boolean drawn = there != null && there.isCalled();
-            table.databases().add(name, database, drawn, nowMillis);
+            note(name, database, drawn, nowMillis);
         }
         return answer;
     }

@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.Holds;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
@@ -26,6 +27,9 @@ public final class Databases {
     /** In the place of databases that drew before anybody said for which one. */
     private static final String UNKNOWN = "";
 
+    /** A {@link Use} and its place in a list. */
+    private static final int USE_BYTES = 32;
+
     /** A database, and when it was last said to draw, in log time. */
     record Use(String database, long seenMillis) {}
 
@@ -33,14 +37,18 @@ public final class Databases {
     private final LinkedHashMap<SequenceName, List<Use>> byName = new LinkedHashMap<>();
 
     private int uses;
+    private long heapBytes;
     private long forgottenUntilMillis;
     private volatile boolean empty = true;
 
     /**
      * @param drawn whether the sequence has given a number to anybody
+     * @param bytesMax beyond it, older names give way so that the memory does not grow
      */
-    void add(SequenceName name, String database, boolean drawn, long nowMillis) {
+    void add(SequenceName name, String database, boolean drawn, long nowMillis, long bytesMax) {
+        long allowed = Math.max(heapBytes, bytesMax);
         List<Use> known = byName.remove(name);
+        heapBytes -= known == null ? 0 : heapBytes(name, known);
         List<Use> now = new ArrayList<>(known == null ? List.of() : known);
         if (known == null && drawn) {
             now.add(new Use(UNKNOWN, nowMillis));
@@ -52,7 +60,7 @@ public final class Databases {
         now.add(new Use(database, nowMillis));
         put(name, now);
         uses -= known == null ? 0 : known.size();
-        while (uses > StateLimits.DATABASES_PER_GROUP_MAX) {
+        while (uses > StateLimits.DATABASES_PER_GROUP_MAX || heapBytes > allowed) {
             forgetOldest();
         }
     }
@@ -61,6 +69,7 @@ public final class Databases {
     void put(SequenceName name, List<Use> known) {
         byName.put(name, Collections.unmodifiableList(known));
         uses += known.size();
+        heapBytes += heapBytes(name, known);
         empty = false;
     }
 
@@ -70,6 +79,7 @@ public final class Databases {
         long seen = forgotten.get(forgotten.size() - 1).seenMillis();
         forgottenUntilMillis = Math.max(forgottenUntilMillis, end(seen));
         uses -= forgotten.size();
+        heapBytes -= heapBytes(oldest.getKey(), forgotten);
         byName.remove(oldest.getKey());
     }
 
@@ -111,6 +121,19 @@ public final class Databases {
     /** All names and their databases, in the order of a snapshot. */
     Collection<Map.Entry<SequenceName, List<Use>>> all() {
         return byName.entrySet();
+    }
+
+    /** What the names and their databases count in {@link HeapBytes}. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private static long heapBytes(SequenceName name, List<Use> known) {
+        long bytes = HeapBytes.NAMED_ENTRY + HeapBytes.characters(name);
+        for (Use use : known) {
+            bytes += USE_BYTES + HeapBytes.text(use.database());
+        }
+        return bytes;
     }
 
     int uses() {

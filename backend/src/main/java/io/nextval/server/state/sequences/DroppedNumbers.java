@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.Holds;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.SequenceName;
@@ -10,7 +11,6 @@ import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -55,6 +55,7 @@ public final class DroppedNumbers {
     private final LinkedHashMap<SequenceName, Reached> byName = new LinkedHashMap<>();
 
     private volatile boolean remembers;
+    private long heapBytes;
 
     /** Begins to remember. */
     public void remember() {
@@ -66,23 +67,51 @@ public final class DroppedNumbers {
         return remembers;
     }
 
-    void add(Sequence dropped, long nowMillis) {
+    /**
+     * @param bytesMax beyond it, older names give way so that the memory does not grow
+     */
+    void add(Sequence dropped, long nowMillis, long bytesMax) {
         if (remembers && dropped.isCalled()) {
             long increment = dropped.definition().increment();
             Reached reached = new Reached(dropped.lastValue(), increment, nowMillis);
-            Reached before = byName.remove(dropped.name());
-            byName.put(dropped.name(), before == null ? reached : reached.orFarther(before));
-            if (byName.size() > StateLimits.DROPPED_NUMBERS_MAX) {
-                byName.remove(byName.keySet().iterator().next());
+            long allowed = Math.max(heapBytes, bytesMax);
+            Reached before = remove(dropped.name());
+            put(dropped.name(), before == null ? reached : reached.orFarther(before));
+            while (byName.size() > StateLimits.DROPPED_NUMBERS_MAX || heapBytes > allowed) {
+                remove(byName.keySet().iterator().next());
             }
         }
     }
 
+    /** Adds a name as the newest; false if it was there. */
+    boolean put(SequenceName name, Reached reached) {
+        heapBytes += heapBytes(name);
+        return byName.put(name, reached) == null;
+    }
+
+    private @Nullable Reached remove(SequenceName name) {
+        Reached removed = byName.remove(name);
+        heapBytes -= removed == null ? 0 : heapBytes(name);
+        return removed;
+    }
+
+    /** What the names count in {@link HeapBytes}. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private static long heapBytes(SequenceName name) {
+        return HeapBytes.NAMED_ENTRY + HeapBytes.characters(name);
+    }
+
     /** Forgets what was dropped too long ago. */
     public void forget(long nowMillis) {
-        Iterator<Reached> oldest = byName.values().iterator();
-        while (oldest.hasNext() && isOver(oldest.next().droppedMillis(), nowMillis)) {
-            oldest.remove();
+        while (!byName.isEmpty()) {
+            Map.Entry<SequenceName, Reached> oldest = byName.entrySet().iterator().next();
+            if (!isOver(oldest.getValue().droppedMillis(), nowMillis)) {
+                return;
+            }
+            remove(oldest.getKey());
         }
     }
 

@@ -41,12 +41,9 @@ final class DroppedNumbersCodec {
                     increment != 0
                             && dropped >= before
                             && !DroppedNumbers.isOver(dropped, logTimeMillis)
-                            && numbers.byName()
-                                            .put(
-                                                    name,
-                                                    new DroppedNumbers.Reached(
-                                                            lastValue, increment, dropped))
-                                    == null,
+                            && numbers.put(
+                                    name,
+                                    new DroppedNumbers.Reached(lastValue, increment, dropped)),
                     "dropped sequence " + name.display() + " is misplaced,");
             before = dropped;
         }

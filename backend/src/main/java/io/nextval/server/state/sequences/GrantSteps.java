@@ -5,6 +5,7 @@ import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Access;
@@ -118,6 +119,8 @@ final class GrantSteps {
             found.limit = AccessRefusals.grantsOfObject("sequence " + tooMany.name());
         } else if (!fits) {
             found.limit = AccessRefusals.grantsOfGroup(table.group());
+        } else if (!change.revoke() && more > 0 && !table.memory().isWithinBudget()) {
+            found.limit = Refusals.noMemoryFor("more grants");
         }
         return found;
     }

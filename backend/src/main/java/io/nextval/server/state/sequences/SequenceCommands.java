@@ -5,6 +5,7 @@ import io.nextval.server.command.PackedKeys;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
+import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.Holds;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.NumbersLeft;
@@ -101,6 +102,9 @@ public final class SequenceCommands {
         if (command.known() || keys.isFull(1)) {
             return SequenceRefusals.tooManyKeys();
         }
+        if (!table.memory().hasRoom(HeapBytes.KEY)) {
+            return Refusals.noMemory("another key");
+        }
         Answer drawn = draw(sequence, 1, true, caller, nowMillis, command.key());
         if (drawn instanceof Answer.Rejected) {
             return drawn;
@@ -140,6 +144,10 @@ public final class SequenceCommands {
         if (keys.isFull(packed.remaining() / PackedKeys.KEY_BYTES)) {
             return SequenceRefusals.tooManyKeys();
         }
+        if (!table.memory()
+                .hasRoom((long) packed.remaining() / PackedKeys.KEY_BYTES * HeapBytes.KEY)) {
+            return Refusals.noMemory("more keys");
+        }
         int history = historyOf(sequence);
         long keepSeconds = sequence.definition().keepKeysSeconds();
         while (packed.hasRemaining()) {
@@ -167,7 +175,7 @@ public final class SequenceCommands {
             return AccessRefusals.denied(shown(sequence));
         }
         AccountBook book = table.accountBook();
-        Answer refusal = AccountCommands.refusal(sequence, count, key, book);
+        Answer refusal = AccountCommands.refusal(sequence, count, key, table);
         if (refusal != null) {
             return refusal;
         }
@@ -233,6 +241,9 @@ public final class SequenceCommands {
         if (table.size() >= StateLimits.SEQUENCES_PER_GROUP_MAX) {
             return SequenceRefusals.tooManySequences(table.group());
         }
+        if (!table.memory().hasRoom(HeapBytes.sequence(name, definition.accounts()))) {
+            return Refusals.noMemory("another sequence");
+        }
         long id = table.nextId(slot);
         if (id < 0) {
             return SequenceRefusals.slotUsedUp(slot);
@@ -296,6 +307,11 @@ public final class SequenceCommands {
         if (accounts != null && to.definition().accounts() && !to.goesOn(accounts)) {
             return AccountAnswers.wouldGoBack(name, accounts.last());
         }
+        if (accounts == null
+                && to.definition().accounts()
+                && !table.memory().hasRoom(HeapBytes.ACCOUNT_LIST)) {
+            return Refusals.noMemory("more accounts");
+        }
         int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
         Sequence altered = sequence.altered(to);
         if (command.restart()) {
@@ -351,8 +367,11 @@ public final class SequenceCommands {
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn(shown(sequence));
         }
-        String text = command.comment();
-        return table.comment(sequence, text == null || text.isEmpty() ? null : text)
+        String text = "".equals(command.comment()) ? null : command.comment();
+        if (!table.memory().hasRoom(HeapBytes.text(text) - HeapBytes.text(sequence.comment()))) {
+            return Refusals.noMemory("a longer comment");
+        }
+        return table.comment(sequence, text)
                 ? Answers.DONE
                 : SequenceRefusals.tooManyComments(table.group());
     }
@@ -382,6 +401,10 @@ public final class SequenceCommands {
                         Privileges.ON_SEQUENCE);
         if (changed == null) {
             return AccessRefusals.tooManyGrants(shown(sequence));
+        }
+        long more = (long) changed.grants().size() - access.grants().size();
+        if (!command.revoke() && !table.memory().hasRoom(more * HeapBytes.GRANT)) {
+            return Refusals.noMemory("more grants");
         } else if (!table.access(sequence, changed)) {
             return AccessRefusals.tooManyGrantsInGroup(table.group());
         }

@@ -85,7 +85,9 @@ final class SequenceRefusals {
     static Answer tooManyKeys() {
         return Refusals.rejected(
                 "54000",
-                "there is no room for another key: a node keeps " + StateLimits.KEYS_PER_GROUP_MAX,
+                "there is no room for another key: a node keeps "
+                        + StateLimits.KEYS_PER_GROUP_MAX
+                        + ", or fewer if its heap is full",
                 "No number was drawn. Keys that have a number still get it.",
                 "Keep keys for a shorter time, as in ALTER SEQUENCE … KEEP KEYS '7 days', or use"
                         + " nextval.");

@@ -7,6 +7,7 @@ import io.nextval.server.state.Answers;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.DroppedBlocks;
 import io.nextval.server.state.DumpedKeys;
+import io.nextval.server.state.MemoryBudget;
 import io.nextval.server.state.PagedTable;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
@@ -59,6 +60,7 @@ public final class SequenceTable {
     private final Databases databases = new Databases();
     private final Endings endings = new Endings();
     private final AccountBook accountBook = new AccountBook();
+    private final TableMemory memory = new TableMemory(this);
 
     /** The sequences that have keys, by the numbers of their histories. */
     private final PagedTable<Long> keyOwners = new PagedTable<>();
@@ -130,18 +132,21 @@ public final class SequenceTable {
             throw new BrokenStateException("sequence " + name + " is not known by name and id");
         }
         endKeys(sequence);
+        memory.remove(sequence);
         laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
         commentBytes -= bytes(sequence.comment());
         grantCount -= sequence.access().grants().size();
         close(sequence.accounts());
         droppedBlocks.add(name, sequence.blockUntilMillis(), nowMillis);
-        droppedNumbers.add(sequence, nowMillis);
+        droppedNumbers.add(sequence, nowMillis, memory.budget().droppedBytesMax());
     }
 
     /** An altered sequence takes the place of what it was. */
     void replace(Sequence before, Sequence altered) {
         laterOptions += altered.definition().hasLaterOption() ? 1 : 0;
         laterOptions -= before.definition().hasLaterOption() ? 1 : 0;
+        memory.remove(before);
+        memory.add(altered);
         replace(altered);
     }
 
@@ -158,7 +163,9 @@ public final class SequenceTable {
         if (commentBytes + more > StateLimits.COMMENT_BYTES_PER_GROUP_MAX) {
             return false;
         }
+        memory.remove(sequence);
         sequence.setComment(comment);
+        memory.add(sequence);
         commentBytes += more;
         return true;
     }
@@ -224,6 +231,7 @@ public final class SequenceTable {
 
     /** Adds one that was not there before; false if its id or its name was. */
     boolean put(Sequence sequence) {
+        memory.add(sequence);
         commentBytes += bytes(sequence.comment());
         grantCount += sequence.access().grants().size();
         laterOptions += sequence.definition().hasLaterOption() ? 1 : 0;
@@ -324,6 +332,25 @@ public final class SequenceTable {
         return grantCount;
     }
 
+    long reservedGrants() {
+        return reservedGrants;
+    }
+
+    /** The table's memory use. */
+    public TableMemory memory() {
+        return memory;
+    }
+
+    /** The part of it that counts toward {@link MemoryBudget#dataBytes}. */
+    public long dataBytes() {
+        return memory.dataBytes();
+    }
+
+    public void setBudget(MemoryBudget budget) {
+        memory.setBudget(budget);
+        accountBook.setBudget(budget);
+    }
+
     /** Bytes of UTF-8 of all comments. */
     long commentBytes() {
         return commentBytes;
@@ -366,7 +393,7 @@ public final class SequenceTable {
     /** Accounts are given up, if there were any. */
     void close(@Nullable Accounts accounts) {
         if (accounts != null) {
-            accountBook.take(-accounts.bytes());
+            accounts.close(accountBook);
         }
     }
 

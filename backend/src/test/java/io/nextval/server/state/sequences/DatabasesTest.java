@@ -19,11 +19,11 @@ class DatabasesTest {
 
     @Test
     void aDatabaseCountsForThirtyDaysAfterItWasSeen() {
-        databases.add(S, "a", false, 0);
-        databases.add(S, "b", false, DAY);
+        databases.add(S, "a", false, 0, Long.MAX_VALUE);
+        databases.add(S, "b", false, DAY, Long.MAX_VALUE);
         assertThat(databases.others(S, "a", true, 31 * DAY - 1)).endsWith(": b");
         assertThat(databases.others(S, "a", true, 31 * DAY)).isNull();
-        databases.add(S, "b", false, 40 * DAY);
+        databases.add(S, "b", false, 40 * DAY, Long.MAX_VALUE);
         assertThat(databases.others(S, "a", true, 41 * DAY)).endsWith(": b");
         assertThat(databases.others(S, "b", true, 41 * DAY)).isNull();
     }
@@ -32,7 +32,7 @@ class DatabasesTest {
     void whoDrewBeforeTheFirstNameWasToldCountsAsOneWhoIsNotKnown() {
         assertThat(databases.others(S, "a", true, 0)).isEqualTo(UNKNOWN);
         assertThat(databases.others(S, "a", false, 0)).isNull();
-        databases.add(S, "a", true, 0);
+        databases.add(S, "a", true, 0, Long.MAX_VALUE);
         assertThat(databases.others(S, "a", true, 29 * DAY)).isEqualTo(UNKNOWN);
         assertThat(databases.others(S, "a", true, 30 * DAY)).isNull();
     }
@@ -40,7 +40,7 @@ class DatabasesTest {
     @Test
     void theLongestUnseenOfManyDatabasesGivesWay() {
         for (int i = 0; i < 17; i++) {
-            databases.add(S, "db" + i, false, i);
+            databases.add(S, "db" + i, false, i, Long.MAX_VALUE);
         }
         assertThat(databases.uses()).isEqualTo(16);
         assertThat(databases.all().iterator().next().getValue().get(0).database()).isEqualTo("db1");
@@ -50,9 +50,9 @@ class DatabasesTest {
 
     @Test
     void whenNamesAreForgottenNobodyIsTakenToBeAlone() {
-        databases.add(S, "a", false, 0);
+        databases.add(S, "a", false, 0, Long.MAX_VALUE);
         for (int i = 0; i < StateLimits.DATABASES_PER_GROUP_MAX; i++) {
-            databases.add(new SequenceName("public", "s" + i), "a", false, DAY);
+            databases.add(new SequenceName("public", "s" + i), "a", false, DAY, Long.MAX_VALUE);
         }
         assertThat(databases.uses()).isEqualTo(StateLimits.DATABASES_PER_GROUP_MAX);
         SequenceName known = new SequenceName("public", "s7");

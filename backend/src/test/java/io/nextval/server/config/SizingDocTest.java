@@ -1,0 +1,159 @@
+package io.nextval.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.MemoryBudget;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.accounts.Accounts;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/**
+ * The tables of {@code docs/sizing.md} are what the code computes; -Dnextval.docs.write rewrites
+ * them.
+ */
+@Timeout(60)
+class SizingDocTest {
+    private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
+    private static final Path PAGE = MODULE.resolve("../docs/sizing.md");
+    private static final List<Long> HEAPS_MIB = List.of(384L, 512L, 1_024L, 2_048L, 4_096L);
+    private static final int GROUPS = 4;
+    private static final int NAME_CHARS = 20;
+    private static final long ACCOUNT = Accounts.bytesOf(1, null);
+
+    @Test
+    void theSizesAreThoseOfThePlan() throws IOException {
+        assertTable(
+                "sizes",
+                "| heap | budget | sequences | keys | open accounts | settled accounts | clients |",
+                byHeap(SizingDocTest::sizes));
+    }
+
+    private static String sizes(HeapPlan plan) {
+        long data = plan.dataBytes(GROUPS);
+        long accounts = Math.min(data, StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX);
+        long sequencesMax = (GROUPS - 1L) * StateLimits.SEQUENCES_PER_GROUP_MAX;
+        return String.join(
+                " | ",
+                mib(data),
+                about(Math.min(data / (HeapBytes.SEQUENCE + NAME_CHARS), sequencesMax)),
+                about(Math.min(data / HeapBytes.KEY, StateLimits.KEYS_PER_GROUP_MAX)),
+                about(accounts / (ACCOUNT + HeapBytes.PREPAID_REASON)),
+                about(accounts / ACCOUNT),
+                about(
+                        new MemoryBudget(plan.heapBytes(), data, plan.sideBytes(GROUPS))
+                                .clientsMax()));
+    }
+
+    @Test
+    void theObjectsCountWhatTheStateCounts() throws IOException {
+        assertTable(
+                "objects",
+                "| object | bytes |",
+                List.of(
+                        "| sequence | "
+                                + HeapBytes.SEQUENCE
+                                + " and its name; "
+                                + HeapBytes.ACCOUNT_LIST
+                                + " more WITH ACCOUNTS |",
+                        "| idempotency key | " + HeapBytes.KEY + ", whatever its length |",
+                        "| account of a number | "
+                                + ACCOUNT
+                                + ", its key and its reason; "
+                                + HeapBytes.PREPAID_REASON
+                                + " more while it is open |",
+                        "| comment | " + HeapBytes.STRING + " and its text |",
+                        "| grant | " + HeapBytes.GRANT + " |"));
+    }
+
+    @Test
+    void theLimitsOnRequestsAreThoseOfThePlan() throws IOException {
+        assertTable(
+                "requests",
+                "| heap | connections of a port | rows that a query sorts or joins | statements under way | large frames | unread replies |",
+                byHeap(
+                        plan ->
+                                String.join(
+                                        " | ",
+                                        about(plan.connections()),
+                                        mib(plan.queryBytes()),
+                                        mib(plan.statementBytes()),
+                                        mib(plan.largeRequestBytes()),
+                                        mib(plan.unreadReplyBytes()))));
+    }
+
+    @Test
+    void theShippedOptionsChooseTheHeapAsThePageSays() throws Exception {
+        assertThat(heapMib("-XX:MaxRAM=1g")).isEqualTo(512);
+        assertThat(heapMib("-XX:MaxRAM=64g")).isEqualTo(2_048);
+        assertThat(heapMib("-Xmx100m")).isEqualTo(100);
+        assertThat(heapMib("-Xms3g")).isEqualTo(3_072);
+    }
+
+    private static long heapMib(String option) throws IOException, InterruptedException {
+        Process java =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "@" + MODULE.resolve("src/main/assembly/conf/server.jvm.options"),
+                                option,
+                                "-XX:+PrintFlagsFinal",
+                                "-version")
+                        .redirectErrorStream(true)
+                        .start();
+        List<String> lines = java.inputReader().lines().toList();
+        assertThat(java.waitFor()).as("%s", lines).isZero();
+        String line =
+                lines.stream().filter(l -> l.contains(" MaxHeapSize ")).findFirst().orElseThrow();
+        return Long.parseLong(line.replaceAll("\\D", "")) >> 20;
+    }
+
+    private static List<String> byHeap(Function<HeapPlan, String> cells) {
+        return HEAPS_MIB.stream()
+                .map(
+                        heap ->
+                                "| "
+                                        + mib(heap << 20)
+                                        + " | "
+                                        + cells.apply(new HeapPlan(heap << 20))
+                                        + " |")
+                .toList();
+    }
+
+    private static String mib(long bytes) {
+        return String.format(Locale.ROOT, "%,d MiB", bytes >> 20);
+    }
+
+    /** Rounded down to two digits. */
+    private static String about(long count) {
+        long unit = 1;
+        while (count / unit >= 100) {
+            unit *= 10;
+        }
+        return String.format(Locale.ROOT, "%,d", count / unit * unit);
+    }
+
+    private static void assertTable(String name, String head, List<String> rows)
+            throws IOException {
+        List<String> lines = new ArrayList<>(List.of(head, head.replaceAll("[^|]+", "---")));
+        lines.addAll(rows);
+        String table = "<!-- " + name + " -->\n" + String.join("\n", lines) + "\n";
+        String page = Files.readString(PAGE);
+        int from = page.indexOf("<!-- " + name + " -->");
+        int to = page.indexOf("<!-- end of " + name + " -->");
+        if (Boolean.getBoolean("nextval.docs.write")) {
+            Files.writeString(PAGE, page.substring(0, from) + table + page.substring(to));
+        } else {
+            assertThat(page.substring(from, to)).isEqualTo(table);
+        }
+    }
+}
