@@ -10,8 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -37,12 +35,10 @@ import java.util.stream.Stream;
  */
 final class DataFolder implements AutoCloseable {
     private final Path folder;
-    private final FileChannel lockFile;
-    private final FileLock lock;
+    private final DirectoryLock lock;
 
-    private DataFolder(Path folder, FileChannel lockFile, FileLock lock) {
+    private DataFolder(Path folder, DirectoryLock lock) {
         this.folder = folder;
-        this.lockFile = lockFile;
         this.lock = lock;
     }
 
@@ -54,21 +50,15 @@ final class DataFolder implements AutoCloseable {
     static DataFolder open(Path folder) {
         try {
             OwnersFolder.create(folder);
-            FileChannel file =
-                    FileChannel.open(
-                            folder.resolve("lock"),
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.WRITE);
-            FileLock lock = tryLock(file);
+            DirectoryLock lock = DirectoryLock.acquire(folder, folder.resolve("raft"));
             if (lock == null) {
-                file.close();
                 throw data(
                         "the data folder "
                                 + folder
                                 + " is in use by another node; give each node a folder of its own",
                         null);
             }
-            return new DataFolder(folder, file, lock);
+            return new DataFolder(folder, lock);
         } catch (IOException e) {
             throw data(
                     "the data folder "
@@ -79,14 +69,6 @@ final class DataFolder implements AutoCloseable {
                             + e.getMessage()
                             + "); check that it is a folder and its owner and permissions",
                     e);
-        }
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel file) throws IOException {
-        try {
-            return file.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 
@@ -252,8 +234,7 @@ final class DataFolder implements AutoCloseable {
     @Override
     public void close() {
         try {
-            lock.release();
-            lockFile.close();
+            lock.close();
         } catch (IOException e) {
             throw data("the lock of " + folder + " can not be released: " + e.getMessage(), e);
         }

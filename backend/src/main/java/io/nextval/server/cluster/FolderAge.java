@@ -111,7 +111,8 @@ final class FolderAge implements Inquiry.Peers, AutoCloseable {
         this.starts = new StartCount(folder, identity);
         Collection<String> others = new TreeSet<>(identity.peers().keySet());
         others.remove(identity.peerId());
-        this.inquiry = new Inquiry(others, this, port, tls);
+        ForeignPeers foreign = new ForeignPeers(identity, folder.path(), this::stop);
+        this.inquiry = new Inquiry(others, this, foreign, port, tls);
     }
 
     /**

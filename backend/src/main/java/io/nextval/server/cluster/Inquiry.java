@@ -11,9 +11,11 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -35,6 +37,7 @@ final class Inquiry implements AutoCloseable {
     private static final long ASK_AGAIN_MILLIS_MAX = 1_000;
 
     private final Peers peers;
+    private final ForeignPeers foreign;
     private final ServerTls tls;
     private final Map<String, CompletableFuture<Void>> answered = new TreeMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
@@ -62,7 +65,8 @@ final class Inquiry implements AutoCloseable {
     }
 
     /** Holds the peers back; before the port serves them. */
-    Inquiry(Collection<String> ids, Peers peers, PeerPort port, ServerTls tls) {
+    Inquiry(Collection<String> ids, Peers peers, ForeignPeers foreign, PeerPort port, ServerTls tls) {
+        this.foreign = foreign;
         this.peers = peers;
         this.tls = tls;
         ids.forEach(id -> answered.put(id, new CompletableFuture<>()));
@@ -129,19 +133,28 @@ final class Inquiry implements AutoCloseable {
             String peer,
             Map<String, HostPort> addresses,
             CompletableFuture<Void> done) {
+        Map<HostPort, UUID> clusters = new LinkedHashMap<>();
         for (Map.Entry<String, HostPort> place : addresses.entrySet()) {
             try {
                 String answer = client.questionOrNothing(place.getKey(), peers.question(peer));
                 if (!answer.equals(NodeAnswers.LATER)) {
+                    foreign.searched(peer, Map.of());
                     if (peers.takes(peer, place.getValue(), answer)) {
                         done.complete(null);
                     }
                     return true;
                 }
+                UUID cluster =
+                        Introduction.parse(client.question(place.getKey(), Introduction.QUESTION))
+                                .cluster();
+                if (cluster != null) {
+                    clusters.put(place.getValue(), cluster);
+                }
             } catch (IOException | RuntimeException e) { // or the groups here are being opened
                 LOG.debug("{} is asked again", place.getKey(), e);
             }
         }
+        foreign.searched(peer, clusters.size() == addresses.size() ? clusters : Map.of());
         return false;
     }
 

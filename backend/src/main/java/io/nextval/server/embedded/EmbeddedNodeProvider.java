@@ -36,7 +36,7 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
     @Override
     public Handle open(String kind, String nameOrDir) {
         boolean memory = kind.equals("mem");
-        String key = memory ? "mem:" + nameOrDir : folder(nameOrDir).toString();
+        String key = memory ? "mem:" + nameOrDir : realPath(folder(nameOrDir)).toString();
         synchronized (OPEN) {
             SharedNode shared = OPEN.get(key);
             if (shared == null || shared.stopped()) {
@@ -51,6 +51,16 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
 
     private static Path folder(String dir) {
         return Path.of(dir).toAbsolutePath().normalize();
+    }
+
+    /** The path with its symbolic links resolved, as far as it exists. */
+    private static Path realPath(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            Path parent = path.getParent();
+            return parent == null ? path : realPath(parent).resolve(path.getFileName());
+        }
     }
 
     private static Path temporaryFolder() {
