@@ -53,8 +53,13 @@ metadata:
 spec:
   serviceName: nextval-nodes
   replicas: 3
-  # The first start needs all nodes at once. Updates go one by one all the same.
+  # No node is ready without a quorum, so the first start, and a start after all pods were down,
+  # need all pods at once.
   podManagementPolicy: Parallel
+  # With Parallel, a RollingUpdate deletes a pod even while another is down, and ignores the
+  # PodDisruptionBudget. The script `rollout` beside this file evicts the pods instead.
+  updateStrategy:
+    type: OnDelete
   selector:
     matchLabels: *labels
   template:
@@ -73,12 +78,13 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
-      topologySpreadConstraints:
-        - topologyKey: kubernetes.io/hostname
-          maxSkew: 1
-          whenUnsatisfiable: DoNotSchedule
-          labelSelector:
-            matchLabels: *labels
+      # One node per machine: a machine that fails must take only one voter with it.
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: *labels
       containers:
         - name: nextval
           image: nextval/nextval:0.1.0

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Kubernetes without machines: etcd, the API server, and the controllers of a StatefulSet. */
+/** Kubernetes without machines: etcd, the API server, and the controllers of the manifest. */
 final class ControlPlane implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -89,7 +89,7 @@ final class ControlPlane implements AutoCloseable {
         start(
                 "kube-controller-manager",
                 "--kubeconfig=" + config(),
-                "--controllers=statefulset,pvc-protection",
+                "--controllers=statefulset,pvc-protection,disruption",
                 "--leader-elect=false",
                 "--secure-port=0");
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -43,7 +44,10 @@ final class KubernetesFaultIT {
     static final String PROGRAMS = "nextval.kubernetes";
 
     private static final String PASSWORD = "secret";
-    private static final String ROLLED_OUT = "kubectl rollout status statefulset/nextval";
+    private static final String ROLLED_OUT = "backend/docker/rollout";
+    private static final String ROLLING_UPDATE =
+            "kubectl patch statefulset/nextval -p 'spec: {updateStrategy: {type: RollingUpdate,"
+                    + " rollingUpdate: {partition: 0}}}'";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder = Path.of("");
@@ -59,7 +63,10 @@ final class KubernetesFaultIT {
         api = new ControlPlane(Path.of(System.getProperty(PROGRAMS)), folder);
         pods = new Pods(api, folder);
         Path docker = Files.createDirectories(folder.resolve("backend/docker"));
-        Files.copy(Pod.DOCKER.resolve("kubernetes.yaml"), docker.resolve("kubernetes.yaml"));
+        for (String file : List.of("kubernetes.yaml", "rollout")) {
+            Files.copy(
+                    Pod.DOCKER.resolve(file), docker.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        }
         Files.writeString(folder.resolve("password"), PASSWORD + "\n");
         String names = "DNS:nextval,DNS:*.nextval-nodes.default.svc.cluster.local";
         assertThat(start(OperatingPage.certificates(names)).waitFor()).isZero();
@@ -86,7 +93,11 @@ final class KubernetesFaultIT {
             follow("replace", 1, 3, application);
             follow("grow", 1, 4, application);
             follow("remove", 0, 3, application);
-            follow("upgrade", 3, 3, application);
+            upgradeWhileAPodIsDown(application);
+            run(ROLLING_UPDATE);
+            follow("patch", 0, 3, application);
+            assertThat(run("kubectl get statefulset/nextval -o jsonpath={.spec.updateStrategy.type}"))
+                    .isEqualTo("OnDelete");
             run("until nextval status; do sleep 1; done");
             assertThat(run("nextval sql -c 'SELECT event FROM nextval.events'"))
                     .as("what happened since the upgrade")
@@ -97,6 +108,38 @@ final class KubernetesFaultIT {
         assertThat(run("cat nextval-?.log").lines().filter(line -> line.contains(" WARN ")))
                 .noneMatch(line -> line.contains("TLS") || line.contains("Raft port"));
         page.assertAllWereRun();
+    }
+
+    /** Kubernetes' own rolling update would begin with the last pod, and so lose the quorum. */
+    private void upgradeWhileAPodIsDown(ClientProcess application) throws Exception {
+        int made = pods.made() + 3;
+        pods.breakDown("nextval-0");
+        tendUntil("a pod is down", () -> pods.ready() == 2);
+        run("kubectl wait pdb/nextval --for=jsonpath={.status.currentHealthy}=2");
+
+        Process upgrade = start(page.block("upgrade"));
+        try {
+            tendUntil("the update has begun", () -> pods.made() > made - 3);
+            await("the two healthy pods stay")
+                    .during(Duration.ofSeconds(6))
+                    .atMost(Duration.ofMinutes(1))
+                    .pollInSameThread()
+                    .failFast("a second pod was replaced", () -> pods.made() > made - 2)
+                    .until(
+                            () -> {
+                                pods.tend();
+                                return pods.ready() == 2;
+                            });
+            awaitNumbers(application);
+            pods.repair("nextval-0");
+            tendUntil("the update", () -> !upgrade.isAlive());
+        } finally {
+            upgrade.descendants().forEach(ProcessHandle::destroyForcibly);
+            upgrade.destroyForcibly();
+        }
+        assertThat(upgrade.exitValue()).as(Files.readString(folder.resolve("output"))).isZero();
+        assertThat(pods.made()).isEqualTo(made);
+        assertThat(pods.ready()).isEqualTo(3);
     }
 
     /** Runs a block of the page, which makes so many new pods and leaves so many nodes. */

@@ -69,6 +69,24 @@ final class ManifestTest {
     }
 
     @Test
+    void onlyTheDisruptionBudgetLetsAnUpdateStopAPod() throws IOException {
+        Manifest set = spec("StatefulSet", "nextval");
+        assertThat(set.text("podManagementPolicy")).isEqualTo("Parallel");
+        assertThat(set.text("updateStrategy.type")).isEqualTo("OnDelete");
+        assertThat(spec("PodDisruptionBudget", "nextval").text("maxUnavailable")).isEqualTo("1");
+    }
+
+    @Test
+    void noTwoNodesShareAMachine() throws IOException {
+        Manifest template = spec("StatefulSet", "nextval").at("template");
+        Manifest rule =
+                template.at(
+                        "spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution.0");
+        assertThat(rule.text("topologyKey")).isEqualTo("kubernetes.io/hostname");
+        assertThat(rule.at("labelSelector.matchLabels")).isEqualTo(template.at("metadata.labels"));
+    }
+
+    @Test
     void theDataIsOnTheVolume() throws IOException {
         Manifest set = spec("StatefulSet", "nextval");
         String volume = set.text("volumeClaimTemplates.0.metadata.name");

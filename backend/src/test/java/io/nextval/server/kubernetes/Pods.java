@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,7 @@ final class Pods implements AutoCloseable {
     private final Path folder;
     private final Map<String, Pod> byUid = new HashMap<>();
     private final Set<String> readyAddresses = new ConcurrentSkipListSet<>();
+    private final Set<String> broken = new HashSet<>();
     private final AtomicInteger turn = new AtomicInteger();
     private final PortForwarder service;
     private int made;
@@ -66,6 +68,15 @@ final class Pods implements AutoCloseable {
         return readyAddresses.size();
     }
 
+    /** Kills the process of this pod, and of every pod that replaces it, until {@link #repair}. */
+    void breakDown(String name) {
+        broken.add(name);
+    }
+
+    void repair(String name) {
+        broken.remove(name);
+    }
+
     private Socket connectToNext() throws IOException {
         List<String> ready = List.copyOf(readyAddresses);
         if (ready.isEmpty()) {
@@ -83,7 +94,11 @@ final class Pods implements AutoCloseable {
             } else if (wanted.has(DELETED)) {
                 end(wanted, pod);
             } else {
-                pod.keepRunning();
+                if (broken.contains(wanted.text("metadata.name"))) {
+                    pod.kill();
+                } else {
+                    pod.keepRunning();
+                }
                 probe(wanted, pod);
             }
         }
