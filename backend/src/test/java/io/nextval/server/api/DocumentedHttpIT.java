@@ -1,11 +1,13 @@
 package io.nextval.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,13 +79,19 @@ final class DocumentedHttpIT {
                 .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
     }
 
+    private Node start() {
+        return Node.start(new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of()));
+    }
+
+    private void awaitReady(Node started) throws InterruptedException {
+        assertThat(started.awaitReady(Duration.ofSeconds(90))).isTrue();
+        node = "http://" + started.httpAddress();
+    }
+
     @Test
     void theExamplesDrawNumbers() throws Exception {
-        NodeConfig config =
-                new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of());
-        try (Node started = Node.start(config)) {
-            assertThat(started.awaitReady(Duration.ofSeconds(90))).isTrue();
-            node = "http://" + started.httpAddress();
+        try (Node started = start()) {
+            awaitReady(started);
 
             List<String> commands = block("Numbers over HTTP", "sh").lines().toList();
             assertThat(run("bash", "-ec", commands.get(0))).contains("\"public.builds\"");
@@ -99,12 +107,18 @@ final class DocumentedHttpIT {
 
             run("curl", "-fsS", "-X", "PUT", node + "/v1/sequences/orders");
             assertThat(run("python3", "-c", block("Python", "python"))).isEqualTo("1\n");
-            if (isHere("go")) {
-                Path program = Files.writeString(folder.resolve("main.go"), block("Go", "go"));
-                assertThat(run("go", "run", program.toString())).isEqualTo("1\n");
-            } else {
-                System.err.println("=== THE EXAMPLE IN GO IS NOT TESTED: there is no go ===");
-            }
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void theExampleInGoDrawsANumber() throws Exception {
+        assumeTrue(isHere("go"), "go is not installed");
+        try (Node started = start()) {
+            awaitReady(started);
+            run("curl", "-fsS", "-X", "PUT", node + "/v1/sequences/orders");
+            Path program = Files.writeString(folder.resolve("main.go"), block("Go", "go"));
+            assertThat(run("go", "run", program.toString())).isEqualTo("1\n");
         }
     }
 }

@@ -17,9 +17,10 @@ import io.nextval.server.history.Report;
 import io.nextval.server.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -29,8 +30,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Nodes of the released version become nodes of this one while callers draw numbers. {@code
- * .ci/released} builds the released version.
+ * Nodes of each released version become nodes of this one while callers draw numbers. {@code
+ * .ci/released} builds the released versions.
  */
 @Timeout(600)
 @Tag("thorough")
@@ -46,9 +47,15 @@ class UpgradeFaultIT {
     private final HistoryRecorder recorder =
             new HistoryRecorder(seed, SEQUENCES.stream().map(SequenceRule::ascending).toList());
 
-    @Test
-    void everyNodeGetsThisVersionAndThenAnotherDisk() throws SQLException {
-        Optional<Distribution> given = Distribution.released();
+    /** One empty value if there is no release, so that the report shows a skipped test. */
+    static List<Optional<Distribution>> releases() {
+        List<Optional<Distribution>> releases = Distribution.releases().stream().map(Optional::of).toList();
+        return releases.isEmpty() ? List.of(Optional.empty()) : releases;
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void everyNodeGetsThisVersionAndThenAnotherDisk(Optional<Distribution> given) throws SQLException {
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
         Distribution latest = Distribution.find();

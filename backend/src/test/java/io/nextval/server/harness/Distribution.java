@@ -51,12 +51,28 @@ public final class Distribution {
         return found;
     }
 
-    /** The released version, if the system property {@code nextval.released} names its folder. */
+    /**
+     * The released versions: the directories in the system property {@code nextval.released}, oldest
+     * first, separated by commas.
+     */
+    public static List<Distribution> releases() {
+        return releasedDirectories().map(Distribution::at).toList();
+    }
+
+    /** The oldest of the {@link #releases}. */
     public static Optional<Distribution> released() {
-        return Optional.of(System.getProperty(RELEASED, ""))
-                .filter(folder -> !folder.isEmpty())
-                .map(Path::of)
-                .map(Distribution::at);
+        return releasedDirectories().findFirst().map(Distribution::at);
+    }
+
+    /** The newest of the {@link #releases}. */
+    public static Optional<Distribution> lastReleased() {
+        return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::at);
+    }
+
+    private static Stream<Path> releasedDirectories() {
+        return Stream.of(System.getProperty(RELEASED, "").split(",", -1))
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
     }
 
     private static Path given() {
@@ -98,6 +114,11 @@ public final class Distribution {
 
     public Path folder() {
         return folder;
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
     }
 
     /** The command that runs the server's main class with these arguments. */

@@ -1,0 +1,119 @@
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+import javax.xml.parsers.DocumentBuilderFactory;
+
+/**
+ * Checks skipped tests and steps against .ci/allowed-skips. Run from the repository's root:
+ *
+ * <pre>
+ *   java .ci/Skips.java reports RUN        the paths of Surefire's XML reports on standard input
+ *   java .ci/Skips.java step NAME REASON   a step that a script leaves out
+ * </pre>
+ *
+ * Exits with 1 if a skip is not on the list.
+ */
+final class Skips {
+    private record Skip(String name, String reason) {}
+
+    private record Allowed(String run, Pattern name, String reason) {}
+
+    public static void main(String[] args) throws Exception {
+        Path list =
+                Path.of(System.getenv().getOrDefault("NEXTVAL_ALLOWED_SKIPS", ".ci/allowed-skips"));
+        List<Allowed> allowed = allowed(list);
+        boolean step = args[0].equals("step");
+        String run = step ? "script" : args[1];
+        int unlisted = 0;
+        for (Skip skip : step ? List.of(new Skip(args[1], args[2])) : inReports()) {
+            Allowed entry =
+                    allowed.stream()
+                            .filter(a -> a.run.equals(run) && a.name.matcher(skip.name).matches())
+                            .findFirst()
+                            .orElse(null);
+            String what = run + " " + skip.name + ": " + skip.reason;
+            if (entry == null) {
+                unlisted++;
+                System.out.println("=== SKIPPED, NOT ALLOWED: " + what);
+            } else {
+                System.out.println("=== skipped: " + what + " (allowed: " + entry.reason + ")");
+            }
+        }
+        if (unlisted > 0) {
+            fail("Install what is missing, or add each skip to " + list + " with its reason.");
+        }
+    }
+
+    private static List<Allowed> allowed(Path list) throws IOException {
+        List<Allowed> allowed = new ArrayList<>();
+        for (String line : Files.readAllLines(list)) {
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            String[] fields = line.strip().split("\\s+", 3);
+            if (fields.length < 3) {
+                fail(list + ": '" + line + "' needs a run, a name and a reason.");
+            }
+            String name = Pattern.quote(fields[1]).replace("*", "\\E.*\\Q") + "(#.*)?";
+            allowed.add(new Allowed(fields[0], Pattern.compile(name), fields[2]));
+        }
+        return allowed;
+    }
+
+    private static List<Skip> inReports() throws Exception {
+        List<String> reports =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                        .lines()
+                        .sorted()
+                        .toList();
+        if (reports.isEmpty()) {
+            fail("The run wrote no test report; check its profiles and filters.");
+        }
+        List<Skip> skips = new ArrayList<>();
+        for (String report : reports) {
+            skips.addAll(inReport(Path.of(report)));
+        }
+        return skips;
+    }
+
+    private static List<Skip> inReport(Path report) throws Exception {
+        Element suite =
+                DocumentBuilderFactory.newInstance()
+                        .newDocumentBuilder()
+                        .parse(report.toFile())
+                        .getDocumentElement();
+        String testClass = suite.getAttribute("name");
+        if (suite.getElementsByTagName("testcase").getLength() == 0) {
+            return List.of(new Skip(testClass, "no test ran; see its @BeforeAll"));
+        }
+        List<Skip> skips = new ArrayList<>();
+        NodeList skipped = suite.getElementsByTagName("skipped");
+        for (int i = 0; i < skipped.getLength(); i++) {
+            Element skip = (Element) skipped.item(i);
+            String method = ((Element) skip.getParentNode()).getAttribute("name");
+            String text = skip.getAttribute("message") + "\n" + skip.getTextContent();
+            skips.add(
+                    new Skip(
+                            method.isEmpty()
+                                    ? testClass
+                                    : testClass + "#" + method.replaceFirst("[(\\[{].*", ""),
+                            text.strip().lines().findFirst().orElse("no reason given")));
+        }
+        return skips;
+    }
+
+    private static void fail(String message) {
+        System.out.println(message);
+        System.exit(1);
+    }
+}
