@@ -1,93 +1,150 @@
 #!/usr/bin/env bash
-# Plants each bug of docs/planted-bugs in a copy of the sources and expects its test to turn red.
+# Plants each bug of docs/planted-bugs in a copy of the sources and expects its test to fail.
 #
 #   backend/src/test/planted-bugs.sh              all bugs
 #   backend/src/test/planted-bugs.sh NAME...      some, by file name without .patch
-#   backend/src/test/planted-bugs.sh --control    no bug: the same tests must be green
+#   backend/src/test/planted-bugs.sh --control    no bug: the same tests must pass
 #
-# A patch has a line "Test: Class#method" that names the test which must turn red.
-# The work tree is not touched. Builds offline: build the project once before.
-# Exit code 0 if everything came out as expected, else 1.
+# A patch has a line "Test: Class#method" that names the test. Maven builds the copy once; for each
+# bug only the patched files are compiled. JOBS bugs (default 2) are tested at a time.
+#
+# Prints a Markdown table, and progress on standard error. The table and each test's output are kept
+# in backend/target/planted-bugs. Exit code 0 if everything came out as expected, else 1.
 set -euo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 bugs=$root/docs/planted-bugs
+logs=$root/backend/target/planted-bugs
 work=$(mktemp -d "${TMPDIR:-/tmp}/nextval-planted-XXXXXX")
 copy=$work/nextval
-log=$work/build.log
+bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 trap 'rm -rf "$work"' EXIT
 
 # Everything but what git ignores, so that half a build is not copied.
 copy_sources() {
     mkdir "$copy"
     git -C "$root" ls-files --cached --others --exclude-standard -z |
-        (cd "$root" && xargs -0 ls -d 2>/dev/null | tr '\n' '\0') |
+        (cd "$root" && { xargs -0 ls -d 2>/dev/null || true; } | tr '\n' '\0') |
         tar -C "$root" --null -T - -cf - | tar -C "$copy" -xf -
 }
 
-# Builds the copy and runs one test in it; the exit code says nothing about why it failed.
-build_and_test() {
-    local test=$1
-    local options=(-o -B -ntp -q -pl backend -am -Dspotless.check.skip
-        -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false)
-    case $test in
-        *IT#*) options+=(-Dtest=NoUnitTest -Dit.test="$test" verify) ;;
-        *) options+=(-Dtest="$test" test) ;;
+# -DskipTests also turns off Error Prone and the modules that only test.
+build() {
+    (cd "$copy" && mvn -B -ntp -pl backend -am -DskipTests -Dmaven.test.skip=false \
+        -Denforcer.skip -Dmaven.javadoc.skip -Dmaven.source.skip \
+        package dependency:build-classpath -Dmdep.outputFile=target/test.classpath) \
+        >"$logs/build.log" 2>&1 </dev/null || { tail -n 40 "$logs/build.log" >&2; exit 1; }
+    distribution=$(echo "$copy"/backend/target/nextval-*/)
+    # A class archive for each bug's jars would take longer than it saves.
+    sed -i.old '1a\
+[ "${1:-}" != prepare ] || exit 0
+' "$distribution/bin/nextval"
+    compile "$work/runner" "$(classpath backend)" "$copy/backend/src/test/RunOneTest.java"
+    launcher=$(classpath backend | tr ':' '\n' | grep junit-platform-launcher)
+}
+
+# classpath MODULE: that of its tests
+classpath() {
+    echo "$copy/$1/target/test-classes:$copy/$1/target/classes:$(cat "$copy/$1/target/test.classpath")"
+}
+
+# compile DIRECTORY CLASSPATH FILE...
+compile() {
+    "${bin}javac" -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -parameters -g -proc:none -nowarn \
+        -d "$1" -cp "$2" "${@:3}"
+}
+
+# plant PATCH DIRECTORY: fills DIRECTORY/classes, and updates the jar in DIRECTORY/distribution.
+plant() {
+    local module jar sources
+    module=$(sed -n 's|^+++ b/\(.*\)/src/main/java/.*|\1|p' "$1" | sort -u)
+    case $module in
+        backend) jar=nextval-server ;;
+        jdbc-driver) jar=nextval-jdbc ;;
+        *) echo "a patch must change either backend or jdbc-driver"; return 1 ;;
     esac
-    find "$copy" -name 'TEST-*.xml' -delete
-    (cd "$copy" && mvn "${options[@]}") >"$log" 2>&1
+    mkdir -p "$2/$module/src/main" && cp -R "$copy/$module/src/main/java" "$2/$module/src/main" &&
+        (cd "$2" && git init -q && git apply "$1") || return 1
+    if grep -E '^-.*static final' "$1" | grep -q -v private; then # other classes inline constants
+        sources=$(cd "$2" && find "$module" -name '*.java')
+    else
+        sources=$(sed -n 's|^+++ b/||p' "$1")
+    fi
+    # shellcheck disable=SC2086
+    (cd "$2" && compile classes "$(classpath "$module")" $sources) &&
+        "${bin}jar" uf "$2/distribution/lib/$jar"-*.jar -C "$2/classes" .
 }
 
-# The report of a test class, empty if it did not run: this tells a red test from a red build.
-report_of() {
-    find "$copy" -path '*-reports/*' -name "TEST-*.${1%%#*}.xml" -exec grep -l '<testcase' {} +
+# run_test CLASS METHOD DIRECTORY: writes DIRECTORY/outcome.
+run_test() {
+    local source module class
+    source=$(cd "$copy" && grep -rl --include="$1.java" "void $2(" {backend,jdbc-driver}/src/test/java)
+    module=${source%%/*}
+    class=${source#*/src/test/java/}
+    class=${class%.java}
+    (cd "$copy/$module" && "${bin}java" -ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
+        -Djava.io.tmpdir="$3/tmp" -Djazzer.hooks=false -Dnextval.distribution="$3/distribution" \
+        -cp "$3/classes:$(classpath "$module"):$launcher:$work/runner" \
+        RunOneTest "${class//\//.}" "$2" "$3/outcome")
 }
 
-# The message of the first failure in a report, on one line.
-failure_in() {
-    grep -m 1 -ohE '<(failure|error) (message|type)="[^"]*"' "$1" |
-        sed -e 's/^[^"]*"//' -e 's/"$//' -e 's/&#10;/ /g' -e 's/&quot;/"/g' -e "s/&apos;/'/g" \
-            -e 's/&lt;/</g' -e 's/&gt;/>/g' -e 's/&amp;/\&/g' -e 's/  */ /g' -e 's/^ //' |
-        cut -c 1-200
+# check NAME: writes the bug's row of the table.
+check() {
+    local patch=$bugs/$1.patch directory=$work/$1 test outcome="did not run" message= result
+    local begin=$SECONDS
+    test=$(sed -n 's/^Test: //p; /^diff /q' "$patch")
+    mkdir -p "$directory/classes" "$directory/tmp"
+    cp -R "$distribution" "$directory/distribution"
+    if [ $control = no ] && ! plant "$patch" "$directory" >"$logs/$1.log" 2>&1; then
+        message="the patch does not apply or compile: $(head -n 1 "$logs/$1.log")"
+    else
+        run_test "${test%#*}" "${test#*#}" "$directory" >"$logs/$1.log" 2>&1 </dev/null || true
+        [ ! -s "$directory/outcome" ] || { read -r outcome; read -r message; } <"$directory/outcome"
+    fi
+    case $control-$outcome in
+        no-failed) result=caught ;;
+        yes-passed) result="passes without the bug" ;;
+        no-passed) result="**MISSED**" ;;
+        yes-failed) result="**FAILS WITHOUT THE BUG**" ;;
+        *) result="**DID NOT RUN**" ;;
+    esac
+    message=$(tr '`' "'" <<<"$message" | sed 's/|/\\|/g')
+    echo "| $1 | \`$test\` | $result | ${message:+\`$message\` }|" >"$work/$1.row"
+    echo "$1: $result ($((SECONDS - begin)) s)" >&2
+    rm -rf "$directory"
 }
 
 control=no
 names=()
 for argument in "$@"; do
-    if [ "$argument" = --control ]; then control=yes; else names+=("$argument"); fi
+    if [ "$argument" = --control ]; then
+        control=yes
+    elif [ -f "$bugs/$argument.patch" ]; then
+        names+=("$argument")
+    else
+        echo "there is no $bugs/$argument.patch" >&2
+        exit 1
+    fi
 done
 if [ ${#names[@]} -eq 0 ]; then
     for patch in "$bugs"/*.patch; do names+=("$(basename "$patch" .patch)"); done
 fi
 
+mkdir -p "$logs"
 copy_sources
-wrong=0
+build
+echo "built in $SECONDS s" >&2
 for name in "${names[@]}"; do
-    patch=$bugs/$name.patch
-    test=$(sed -n 's/^Test: //p; /^diff /q' "$patch")
-    if [ $control = no ] && ! (cd "$copy" && git apply "$patch"); then
-        echo "WRONG: $name does not apply"
-        wrong=1
-        continue
-    fi
-    outcome=red
-    if build_and_test "$test"; then outcome=green; fi
-    report=$(report_of "$test" | head -n 1)
-    failure=
-    if [ -n "$report" ]; then failure=$(failure_in "$report" || true); fi
-    if [ -z "$report" ] || { [ $outcome = red ] && [ -z "$failure" ]; }; then
-        echo "WRONG: $name — $test did not run"
-        tail -n 40 "$log"
-        wrong=1
-    elif [ $control-$outcome = no-red ]; then
-        echo "RED (as it must be): $name — $test: $failure"
-    elif [ $control-$outcome = yes-green ]; then
-        echo "GREEN (as it must be): no bug — $test"
-    else
-        echo "WRONG: $name — $test is $outcome: $failure"
-        tail -n 60 "$log"
-        wrong=1
-    fi
-    [ $control = yes ] || (cd "$copy" && git apply -R "$patch")
+    while [ "$(jobs -rp | wc -l)" -ge "${JOBS:-2}" ]; do sleep 0.2; done
+    check "$name" &
 done
-exit $wrong
+wait
+
+{
+    echo "| bug | test | result | failure message |"
+    echo "|---|---|---|---|"
+    for name in "${names[@]}"; do
+        cat "$work/$name.row" 2>/dev/null || echo "| $name | | **DID NOT RUN** | |"
+    done
+} | tee "$logs/table.md"
+! grep -q '| \*\*' "$logs/table.md"

@@ -26,13 +26,6 @@ class DocumentedTestsTest {
         assertNamedTestsExist(List.of(root().resolve("docs/guarantees.md")));
     }
 
-    @Test
-    void theTestsThatThePlantedBugsNameExist() throws IOException {
-        try (Stream<Path> files = Files.list(root().resolve("docs/planted-bugs"))) {
-            assertNamedTestsExist(files.toList());
-        }
-    }
-
     private static void assertNamedTestsExist(List<Path> documents) throws IOException {
         Map<String, String> sources = testSources();
         List<String> missing = new ArrayList<>();

@@ -1,0 +1,78 @@
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Runs one test method for planted-bugs.sh, without Maven: {@code RunOneTest CLASS METHOD FILE}.
+ * Writes two lines to the file: {@code failed}, {@code passed} or {@code did not run}, and a message.
+ * It stops at the first failure.
+ */
+final class RunOneTest implements TestExecutionListener {
+    private static final int MESSAGE_CHARS_MAX = 200;
+
+    private final Path file;
+    private int passed;
+
+    private RunOneTest(Path file) {
+        this.file = file;
+    }
+
+    public static void main(String[] args) {
+        RunOneTest run = new RunOneTest(Path.of(args[2]));
+        PostDiscoveryFilter method = test -> FilterResult.includedIf(isMethod(test, args[1]));
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClass(args[0]))
+                                .filters(method)
+                                .build(),
+                        run);
+        run.end(run.passed > 0 ? "passed" : "did not run", "");
+    }
+
+    private static boolean isMethod(TestDescriptor test, String name) {
+        return test.getSource().orElse(null) instanceof MethodSource source
+                && source.getMethodName().equals(name);
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        Throwable failure = result.getThrowable().orElse(null);
+        if (failure == null) {
+            passed += test.isTest() ? 1 : 0;
+            return;
+        }
+        failure.printStackTrace();
+        boolean failed =
+                test.isTest()
+                        && result.getStatus() == TestExecutionResult.Status.FAILED
+                        && !(failure instanceof LinkageError);
+        end(
+                failed ? "failed" : "did not run",
+                failure instanceof AssertionError ? failure.getMessage() : failure.toString());
+    }
+
+    private void end(String outcome, String message) {
+        String line = String.valueOf(message).strip().replaceAll("\\s+", " ");
+        try {
+            Files.writeString(
+                    file,
+                    outcome + "\n" + line.substring(0, Math.min(line.length(), MESSAGE_CHARS_MAX)) + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        System.exit(0);
+    }
+}
