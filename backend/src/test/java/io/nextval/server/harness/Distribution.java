@@ -64,7 +64,7 @@ public final class Distribution {
         return releasedDirectories().findFirst().map(Distribution::at);
     }
 
-    /** The newest of the {@link #releases}. */
+    /** The newest of the {@link #releases}, for what the oldest cannot do. */
     public static Optional<Distribution> lastReleased() {
         return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::at);
     }

@@ -1,0 +1,11 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<testsuite xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:noNamespaceSchemaLocation="https://maven.apache.org/surefire/maven-failsafe-plugin/xsd/failsafe-test-report.xsd" version="3.0.2" name="sample.BeforeAllIT" time="0.028" tests="2" errors="0" skipped="2" failures="0" flakes="0">
+  <testcase name="one" classname="sample.BeforeAllIT" time="0.0">
+    <skipped type="org.opentest4j.TestAbortedException"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: no browser
+]]></skipped>
+  </testcase>
+  <testcase name="two" classname="sample.BeforeAllIT" time="0.0">
+    <skipped type="org.opentest4j.TestAbortedException"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: no browser
+]]></skipped>
+  </testcase>
+</testsuite>
