@@ -16,9 +16,10 @@ import java.nio.file.Path;
 
 /**
  * Runs one test method for planted-bugs.sh, without Maven: {@code RunOneTest CLASS METHOD FILE}.
- * Writes two lines to the file: {@code failed}, {@code passed} or {@code did not run}, and a message.
- * It stops at the first failure.
+ * Writes two lines to the file: {@code failed}, {@code passed} or {@code did not run}, and a
+ * message. It stops at the first failure.
  */
+@SuppressWarnings("DefaultPackage") // compiled by the script alone
 final class RunOneTest implements TestExecutionListener {
     private static final int MESSAGE_CHARS_MAX = 200;
 
@@ -69,7 +70,10 @@ final class RunOneTest implements TestExecutionListener {
         try {
             Files.writeString(
                     file,
-                    outcome + "\n" + line.substring(0, Math.min(line.length(), MESSAGE_CHARS_MAX)) + "\n");
+                    outcome
+                            + "\n"
+                            + line.substring(0, Math.min(line.length(), MESSAGE_CHARS_MAX))
+                            + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -65,7 +65,12 @@ final class Inquiry implements AutoCloseable {
     }
 
     /** Holds the peers back; before the port serves them. */
-    Inquiry(Collection<String> ids, Peers peers, ForeignPeers foreign, PeerPort port, ServerTls tls) {
+    Inquiry(
+            Collection<String> ids,
+            Peers peers,
+            ForeignPeers foreign,
+            PeerPort port,
+            ServerTls tls) {
         this.foreign = foreign;
         this.peers = peers;
         this.tls = tls;

@@ -80,7 +80,8 @@ final class DocumentedHttpIT {
     }
 
     private Node start() {
-        return Node.start(new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of()));
+        return Node.start(
+                new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of()));
     }
 
     private void awaitReady(Node started) throws InterruptedException {

@@ -36,7 +36,11 @@ class CiSkipsTest {
         List<String> unlisted() {
             return output.lines()
                     .filter(line -> line.startsWith(UNLISTED))
-                    .map(line -> line.substring(UNLISTED.length(), line.indexOf(": ", UNLISTED.length())))
+                    .map(
+                            line ->
+                                    line.substring(
+                                            UNLISTED.length(),
+                                            line.indexOf(": ", UNLISTED.length())))
                     .toList();
         }
     }
@@ -45,7 +49,10 @@ class CiSkipsTest {
     void copyTheScripts() throws IOException {
         Path scripts = Files.createDirectories(project.resolve(".ci"));
         for (String file : List.of("maven", "skip", "Skips.java", "allowed-skips")) {
-            Files.copy(ROOT.resolve(".ci").resolve(file), scripts.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(
+                    ROOT.resolve(".ci").resolve(file),
+                    scripts.resolve(file),
+                    StandardCopyOption.COPY_ATTRIBUTES);
         }
         Files.createDirectories(project.resolve(REPORTS));
         // The time is set because the file system's clock may not tick while this runs.
@@ -60,12 +67,14 @@ class CiSkipsTest {
                 """
                         .formatted(REPORTS);
         Files.setPosixFilePermissions(
-                Files.writeString(project.resolve("mvn"), maven), PosixFilePermissions.fromString("rwx------"));
+                Files.writeString(project.resolve("mvn"), maven),
+                PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
     void everyKindOfSkipFailsTheRun() throws Exception {
-        Outcome outcome = run("maven", "quick", "BeforeAllIT", "DisabledIT", "MethodsIT", "PassesIT");
+        Outcome outcome =
+                run("maven", "quick", "BeforeAllIT", "DisabledIT", "MethodsIT", "PassesIT");
 
         assertThat(outcome.unlisted())
                 .containsExactly(
@@ -82,7 +91,10 @@ class CiSkipsTest {
 
     @Test
     void anEntryAllowsOnlyItsOwnRunAndTests() throws Exception {
-        allow("quick sample.B*IT a reason", "quick sample.DisabledIT#one a reason", "thorough sample.DisabledIT a reason");
+        allow(
+                "quick sample.B*IT a reason",
+                "quick sample.DisabledIT#one a reason",
+                "thorough sample.DisabledIT a reason");
 
         assertThat(run("maven", "quick", "BeforeAllIT", "DisabledIT").unlisted())
                 .containsExactly("quick sample.DisabledIT#two");
@@ -92,7 +104,8 @@ class CiSkipsTest {
     void listedSkipsPassAndReportsOfAnEarlierRunDoNotCount() throws Exception {
         allow("thorough sample.DisabledIT a reason");
         String earlier = "TEST-sample.MethodsIT.xml";
-        Path stale = Files.copy(SAMPLES.resolve(earlier), project.resolve(REPORTS).resolve(earlier));
+        Path stale =
+                Files.copy(SAMPLES.resolve(earlier), project.resolve(REPORTS).resolve(earlier));
         Files.setLastModifiedTime(stale, FileTime.fromMillis(0));
 
         Outcome outcome = run("maven", "thorough", "DisabledIT", "PassesIT");
@@ -112,7 +125,8 @@ class CiSkipsTest {
         assertThat(run("skip", "container-engine", "dockerd does not start").code()).isZero();
         assertThat(run("skip", "java-25", "not found").code()).isEqualTo(1);
         allow("script java-25");
-        assertThat(run("skip", "java-25", "not found").output()).contains("needs a run, a name and a reason");
+        assertThat(run("skip", "java-25", "not found").output())
+                .contains("needs a run, a name and a reason");
     }
 
     private void allow(String... lines) throws IOException {
@@ -122,11 +136,18 @@ class CiSkipsTest {
     private Outcome run(String script, String... arguments) throws Exception {
         Stream<String> program = Stream.of(project.resolve(".ci").resolve(script).toString());
         ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(program, Stream.of(arguments)).toList()).redirectErrorStream(true);
+                new ProcessBuilder(Stream.concat(program, Stream.of(arguments)).toList())
+                        .redirectErrorStream(true);
         builder.environment().remove("NEXTVAL_ALLOWED_SKIPS");
         builder.environment().put("SAMPLES", SAMPLES.toString());
         builder.environment()
-                .put("PATH", project + ":" + System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+                .put(
+                        "PATH",
+                        project
+                                + ":"
+                                + System.getProperty("java.home")
+                                + "/bin:"
+                                + System.getenv("PATH"));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), output);

@@ -112,7 +112,7 @@ class KeysFaultIT {
 
     @Test
     void aClusterWithAnOlderNodeRefusesThemAndTheOlderDriverGetsThemLater() throws Exception {
-        Optional<Distribution> given = Distribution.released();
+        Optional<Distribution> given = Distribution.firstRelease();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
         TestCluster cluster = clusters.prepare(3);

@@ -81,8 +81,9 @@ class MisleadingStartFaultIT {
 
     @Test
     void aSymlinkToAnOpenEmbeddedDirectorySharesItsNode() throws Exception {
-        NodeAddress other = NodeAddress.create("embedded", clusters.newFolder());
-        String linked = "jdbc:nextval:embedded:" + link(other.data().getParent()) + "/embedded";
+        Path parent = clusters.newFolder();
+        NodeAddress other = NodeAddress.create("embedded", parent);
+        String linked = "jdbc:nextval:embedded:" + link(parent) + "/embedded";
         try (Connection open = DriverManager.getConnection(linked)) {
             Sql.execute("jdbc:nextval:embedded:" + other.data(), "CREATE SEQUENCE orders");
             assertThat(Sql.next(linked, "orders")).isEqualTo(1);

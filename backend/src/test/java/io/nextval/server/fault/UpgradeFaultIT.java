@@ -49,13 +49,15 @@ class UpgradeFaultIT {
 
     /** One empty value if there is no release, so that the report shows a skipped test. */
     static List<Optional<Distribution>> releases() {
-        List<Optional<Distribution>> releases = Distribution.releases().stream().map(Optional::of).toList();
+        List<Optional<Distribution>> releases =
+                Distribution.releases().stream().map(Optional::of).toList();
         return releases.isEmpty() ? List.of(Optional.empty()) : releases;
     }
 
     @ParameterizedTest
     @MethodSource("releases")
-    void everyNodeGetsThisVersionAndThenAnotherDisk(Optional<Distribution> given) throws SQLException {
+    void everyNodeGetsThisVersionAndThenAnotherDisk(Optional<Distribution> given)
+            throws SQLException {
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
         Distribution latest = Distribution.find();

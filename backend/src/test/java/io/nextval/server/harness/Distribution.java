@@ -52,20 +52,20 @@ public final class Distribution {
     }
 
     /**
-     * The released versions: the directories in the system property {@code nextval.released}, oldest
-     * first, separated by commas.
+     * The released versions: the directories in the system property {@code nextval.released},
+     * oldest first, separated by commas.
      */
     public static List<Distribution> releases() {
         return releasedDirectories().map(Distribution::at).toList();
     }
 
-    /** The oldest of the {@link #releases}. */
-    public static Optional<Distribution> released() {
+    /** The oldest of the {@link #releases}, for tests of a node that lacks later features. */
+    public static Optional<Distribution> firstRelease() {
         return releasedDirectories().findFirst().map(Distribution::at);
     }
 
-    /** The newest of the {@link #releases}, for what the oldest cannot do. */
-    public static Optional<Distribution> lastReleased() {
+    /** The newest of the {@link #releases}. */
+    public static Optional<Distribution> released() {
         return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::at);
     }
 

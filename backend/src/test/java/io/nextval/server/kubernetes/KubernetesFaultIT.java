@@ -65,7 +65,9 @@ final class KubernetesFaultIT {
         Path docker = Files.createDirectories(folder.resolve("backend/docker"));
         for (String file : List.of("kubernetes.yaml", "rollout")) {
             Files.copy(
-                    Pod.DOCKER.resolve(file), docker.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+                    Pod.DOCKER.resolve(file),
+                    docker.resolve(file),
+                    StandardCopyOption.COPY_ATTRIBUTES);
         }
         Files.writeString(folder.resolve("password"), PASSWORD + "\n");
         String names = "DNS:nextval,DNS:*.nextval-nodes.default.svc.cluster.local";
@@ -96,7 +98,9 @@ final class KubernetesFaultIT {
             upgradeWhileAPodIsDown(application);
             run(ROLLING_UPDATE);
             follow("patch", 0, 3, application);
-            assertThat(run("kubectl get statefulset/nextval -o jsonpath={.spec.updateStrategy.type}"))
+            assertThat(
+                            run(
+                                    "kubectl get statefulset/nextval -o jsonpath={.spec.updateStrategy.type}"))
                     .isEqualTo("OnDelete");
             run("until nextval status; do sleep 1; done");
             assertThat(run("nextval sql -c 'SELECT event FROM nextval.events'"))

@@ -25,7 +25,7 @@ final class SharedSequencesFaultIT {
 
     @Test
     void databasesAreToldApartOnceAllNodesCanDoIt() throws Exception {
-        Optional<Distribution> released = Distribution.released();
+        Optional<Distribution> released = Distribution.firstRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(3);
         cluster.nodes().forEach(node -> cluster.install(released.get(), node));
