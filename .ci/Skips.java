@@ -101,7 +101,10 @@ final class Skips {
         for (int i = 0; i < skipped.getLength(); i++) {
             Element skip = (Element) skipped.item(i);
             String method = ((Element) skip.getParentNode()).getAttribute("name");
-            String text = skip.getAttribute("message") + "\n" + skip.getTextContent();
+            String text =
+                    skip.getAttribute("message")
+                            + "\n"
+                            + skip.getTextContent().replace(skip.getAttribute("type") + ": ", "");
             skips.add(
                     new Skip(
                             method.isEmpty()
