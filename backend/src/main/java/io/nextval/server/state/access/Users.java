@@ -41,6 +41,8 @@ public final class Users {
     private long lastId;
 
     /**
+     * Creates a user.
+     *
      * @param roomBytes what the memory budget has left; the first user is created regardless
      */
     public Answer create(Command.CreateUser command, Caller caller, long roomBytes) {
