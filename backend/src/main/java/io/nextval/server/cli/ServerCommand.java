@@ -5,6 +5,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.Setting;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.node.Node;
+import io.nextval.server.observe.LogThrottle;
 
 import org.jline.utils.Signals;
 
@@ -79,6 +80,7 @@ final class ServerCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Logging.check();
+        LogThrottle.install();
         NodeConfig config = ConfigLoader.load(options(), System.getenv());
         if (parent != 0) {
             exitWith(parent);

@@ -39,7 +39,7 @@ public final class ClusterView {
         this.config = config;
         this.nodeId = nodeId;
         this.tasks = tasks;
-        this.readiness = new Readiness(raft.members());
+        this.readiness = new Readiness(raft.members(), raft::diskOverdue);
     }
 
     /** Id of this node. */
@@ -167,6 +167,11 @@ public final class ClusterView {
     /** As {@link #missing} until every group has answered once, then as {@link #notReady}. */
     public CompletableFuture<String> notStarted() {
         return readiness.notStarted();
+    }
+
+    /** Whether this node's disk has left an fsync unanswered for too long. */
+    public boolean diskOverdue() {
+        return raft.diskOverdue();
     }
 
     /** The topology as clients are told it. */

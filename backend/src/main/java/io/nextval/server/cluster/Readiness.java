@@ -5,6 +5,7 @@ import io.nextval.server.raft.GroupMember;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -22,13 +23,17 @@ final class Readiness {
     /** Several election timeouts, and time for a leader to reconnect to a restarted node. */
     private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final String DISK_OVERDUE = "an fsync on the disk of this node is overdue";
+
     private final List<GroupPulse> groups;
+    private final BooleanSupplier diskOverdue;
     private volatile boolean wasReady;
 
     /** When this node last reached no quorum at all, or was behind a group's leader. */
     private volatile long behindNanos = System.nanoTime();
 
-    Readiness(List<GroupMember> members) {
+    Readiness(List<GroupMember> members, BooleanSupplier diskOverdue) {
+        this.diskOverdue = diskOverdue;
         groups = members.stream().map(GroupPulse::new).toList();
     }
 
@@ -39,6 +44,9 @@ final class Readiness {
 
     /** Why a load balancer should not send clients to this node. */
     CompletableFuture<String> notReady() {
+        if (diskOverdue.getAsBoolean()) {
+            return CompletableFuture.completedFuture(DISK_OVERDUE);
+        }
         List<CompletableFuture<String>> probes = probe();
         CompletableFuture<String> verdict =
                 problems(probes).thenApply(problems -> isReady(probes) ? "" : problems);

@@ -66,6 +66,13 @@ final class Ailments {
     }
 
     private void disk(String name, NodeFigures figures) {
+        if (figures.diskOverdue()) {
+            add(
+                    Kind.DISK_OVERDUE,
+                    name,
+                    "an fsync on the disk of " + name + " is overdue",
+                    "check the disk; the node takes part again when the disk answers");
+        }
         long free = figures.diskFree();
         if (free >= 0 && free < Math.min(DISK_BYTES, figures.diskSize() / DISK_SHARE)) {
             String left = String.format(Locale.ROOT, "%,d MB", free >> 20);

@@ -17,6 +17,7 @@ import java.util.List;
  *   version 0.1.0
  *   connections 12
  *   disk FREE SIZE
+ *   overdue                                  only while an fsync is overdue
  *   certificate ENDS BEGAN                   in seconds since 1970, 0 for none
  *   group 1 n1 TERM NUMBERS_PER_SECOND       - for no leader
  *   follower n2 heard BEHIND SECONDS         of the group above
@@ -42,6 +43,9 @@ final class FiguresText {
         line(text, "version", node.version());
         line(text, "connections", node.connections());
         line(text, "disk", node.diskFree(), node.diskSize());
+        if (node.diskOverdue()) {
+            line(text, "overdue");
+        }
         line(text, "certificate", node.certificateEnds(), node.certificateBegan());
         for (Membership in : node.groups()) {
             String leader = in.leader().isEmpty() ? NONE : in.leader();
@@ -109,6 +113,7 @@ final class FiguresText {
         private long connections;
         private long free = -1;
         private long size = -1;
+        private boolean overdue;
         private long certificateEnds;
         private long certificateBegan;
         private final List<Membership> groups = new ArrayList<>();
@@ -121,6 +126,7 @@ final class FiguresText {
                     connections,
                     free,
                     size,
+                    overdue,
                     certificateEnds,
                     certificateBegan,
                     groups,
@@ -135,6 +141,7 @@ final class FiguresText {
                     free = Long.parseLong(words[1]);
                     size = Long.parseLong(words[2]);
                 }
+                case "overdue" -> overdue = true;
                 case "certificate" -> {
                     certificateEnds = Long.parseLong(words[1]);
                     certificateBegan = Long.parseLong(words[2]);

@@ -9,6 +9,7 @@ import java.util.List;
  * @param connections clients that are connected
  * @param diskFree bytes that are left on the disk of its data folder, -1 if not known
  * @param diskSize bytes of that disk, -1 if not known
+ * @param diskOverdue whether an fsync on that disk is overdue
  * @param certificateEnds when its certificate ends, in seconds since 1970; 0 without TLS
  * @param certificateBegan when that one began to be valid, likewise
  * @param groups its part in each group, the catalog first
@@ -20,6 +21,7 @@ public record NodeFigures(
         long connections,
         long diskFree,
         long diskSize,
+        boolean diskOverdue,
         long certificateEnds,
         long certificateBegan,
         List<Membership> groups,

@@ -43,6 +43,8 @@ public record Problem(
         MEMORY_FULL,
         /** A node's disk is nearly full. */
         DISK_FULL,
+        /** An fsync on a node's disk is overdue. */
+        DISK_OVERDUE,
         /** A node's certificate ends soon, or has ended. */
         CERTIFICATE_ENDS;
 

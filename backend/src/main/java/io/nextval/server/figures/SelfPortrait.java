@@ -50,6 +50,7 @@ final class SelfPortrait {
                 connections.getAsLong(),
                 free,
                 size,
+                view.diskOverdue(),
                 tls.certificateEnds(),
                 tls.certificateBegan(),
                 view.members().stream().map(this::membership).toList(),

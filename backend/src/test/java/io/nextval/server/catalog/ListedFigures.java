@@ -26,6 +26,7 @@ final class ListedFigures {
                     12,
                     5_000_000_000L,
                     80_000_000_000L,
+                    false,
                     1_800_000_000,
                     1_700_000_000,
                     List.of(),

@@ -22,8 +22,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +83,9 @@ class DiskFaultIT {
                     .atMost(PATIENCE)
                     .until(() -> leadAllGroups(cluster, healthy));
             assertThat(Health.of(sick).status()).isEqualTo(503);
+            assertThat(Health.of(sick).text()).contains("disk of this node is overdue");
+            await().atMost(PATIENCE)
+                    .until(() -> problems(cluster).contains("disk_overdue node " + sick.id()));
             for (NodeProcess node : healthy) {
                 await().atMost(PATIENCE).until(() -> Health.of(node).status() == 200);
             }
@@ -202,6 +210,20 @@ class DiskFaultIT {
         assertThat(lostBytes).as("bytes whose fsync failed").isPositive();
         cluster.restart(node);
         assertThat(Sql.next(cluster.url(), "orders")).isGreaterThan(served);
+    }
+
+    /** The problems that {@code nextval status} lists. */
+    private static List<String> problems(TestCluster cluster) throws SQLException {
+        List<String> problems = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection(cluster.url());
+                Statement statement = connection.createStatement();
+                ResultSet rows =
+                        statement.executeQuery("SELECT kind, subject FROM nextval.problems")) {
+            while (rows.next()) {
+                problems.add(rows.getString(1) + " " + rows.getString(2));
+            }
+        }
+        return problems;
     }
 
     private static List<Path> openSegments(NodeProcess node) throws Exception {

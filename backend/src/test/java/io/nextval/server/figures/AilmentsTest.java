@@ -36,6 +36,7 @@ class AilmentsTest {
                 1,
                 free,
                 size,
+                false,
                 certificateSeconds == 0 ? 0 : NOW.getEpochSecond() + certificateSeconds,
                 NOW.getEpochSecond() - DAY * 300,
                 List.of(new Membership(1, leader, 1, 0, List.of())),
@@ -123,7 +124,7 @@ class AilmentsTest {
 
     private static List<String> certificate(long ends, long began) {
         NodeFigures figures =
-                new NodeFigures("0.1.0", 1, -1, -1, ends, began, List.of(), List.of());
+                new NodeFigures("0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of());
         return problems(List.of(node("n1", true, figures)));
     }
 

@@ -33,6 +33,7 @@ class FiguresTextTest {
                         12,
                         1L << 40,
                         1L << 41,
+                        true,
                         1_800_000_000,
                         1_700_000_000,
                         List.of(
