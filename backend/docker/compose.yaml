@@ -30,6 +30,8 @@ x-node: &node
 x-settings: &settings
   NEXTVAL_PEERS: n1=n1:7651,n2=n2:7651,n3=n3:7651
   NEXTVAL_INSECURE: "true"
+  # Without a memory limit, each node would take up to half of the machine's memory.
+  NEXTVAL_JAVA_OPTS: -Xmx512m
 
 services:
   n1:
