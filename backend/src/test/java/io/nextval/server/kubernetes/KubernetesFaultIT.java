@@ -186,7 +186,7 @@ final class KubernetesFaultIT {
     private String url() {
         return "jdbc:nextval://"
                 + pods.service()
-                + "/public?user=nextval&tlsRootCert="
+                + "/public?user=nextval&connectTimeout=30000&tlsRootCert="
                 + folder.resolve("ca.pem");
     }
 
