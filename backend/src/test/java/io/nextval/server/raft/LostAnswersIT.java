@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -108,12 +109,13 @@ class LostAnswersIT {
 
                     CompletableFuture<Answer> answer =
                             member(n1).order(new Command.RegisterClient(0, UUID.randomUUID()));
+                    // Once n2 finds its disk overdue, n1 has no quorum and steps down.
                     assertThatThrownBy(() -> answer.get(RESENT_SECONDS, TimeUnit.SECONDS))
-                            .isInstanceOf(TimeoutException.class);
+                            .isInstanceOfAny(TimeoutException.class, ExecutionException.class);
 
                     diskWorks.countDown();
-                    assertThat(answer.get(20, TimeUnit.SECONDS))
-                            .isInstanceOf(Answer.Registered.class);
+                    handLeadTo("n1", n1, List.of(n1, n2));
+                    write(n1);
                 } finally {
                     diskWorks.countDown();
                 }

@@ -18,7 +18,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** A real follower, n1, gets entries from the test, which plays its leader n2. */
 @Timeout(60)
@@ -81,6 +84,29 @@ class IncomingEntriesTest {
         assertThat(last).isNotDone();
         disk.complete(null);
         assertThat(last).succeedsWithin(Duration.ofMillis(LiveFollower.LIMIT_MILLIS));
+    }
+
+    /** Ratis finds a repeated entry in its memory, and would confirm it at once. */
+    @Test
+    void confirmsARepeatedEntryOnlyWhenItIsOnTheDisk() throws Exception {
+        assertThat(follower.append(1, 0, 0)).isEqualTo(AppendResult.SUCCESS);
+        CompletableFuture<AppendEntriesReplyProto> first = sendFirstEntry();
+        CompletableFuture<AppendEntriesReplyProto> repeated = sendFirstEntry();
+        assertThatThrownBy(() -> repeated.get(500, TimeUnit.MILLISECONDS))
+                .isInstanceOf(TimeoutException.class);
+
+        disk.complete(null);
+        assertThat(List.of(first.get(), repeated.get()))
+                .allMatch(reply -> reply.getResult() == AppendResult.SUCCESS);
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> sendFirstEntry() {
+        return follower.leader()
+                .asked(
+                        PeerCall.APPEND_ENTRIES,
+                        follower.entries(1, 0, 1),
+                        AppendEntriesReplyProto.parser(),
+                        LiveFollower.LIMIT_MILLIS);
     }
 
     /** A folder is where the file with the new term is to be written. */
