@@ -178,7 +178,7 @@ public final class SimulatedDisk {
     }
 
     /** What remains for certain after a power loss. */
-    public SortedMap<String, FileContent> synced() {
+    private SortedMap<String, FileContent> synced() {
         return image(link -> link.synced, Inode::synced);
     }
 

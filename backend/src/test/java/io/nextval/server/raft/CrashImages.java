@@ -177,7 +177,7 @@ final class CrashImages implements Consumer<Event> {
     private Kind kind(String event) {
         if (event.matches(".*(/tmp\\b|/sm\\.tmp|/received-).*")) {
             return Kind.SNAPSHOT_INSTALLATION;
-        } else if (!isFormed(disk.synced(), node)) {
+        } else if (!isFormed(disk.cached(), node)) {
             return node.equals(first) ? Kind.BOOTSTRAP : Kind.JOIN;
         } else if (event.contains("/sm/")) {
             return Kind.SNAPSHOT;
