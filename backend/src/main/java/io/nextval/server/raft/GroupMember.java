@@ -229,6 +229,11 @@ public final class GroupMember implements AutoCloseable {
         return nodes.get().stream().filter(p -> voting.contains(p.getId().toString())).toList();
     }
 
+    private Collection<RaftPeer> votersAndLearners() {
+        GroupPeers all = peers();
+        return nodes.get().stream().filter(p -> all.has(p.getId().toString())).toList();
+    }
+
     /**
      * Whether every member reads such a command, see {@link LaterCommands}. One that removes a node
      * is none of that node's business, which may be dead.
@@ -241,10 +246,12 @@ public final class GroupMember implements AutoCloseable {
         }
         Command asked = command instanceof Command.As as ? as.command() : command;
         String leaving = asked instanceof Command.RemoveNode remove ? remove.node() : "";
+        // Learners apply the log too, and one of an older version would reject this value.
         List<RaftPeer> staying =
-                voters().stream()
-                        .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
-                        .toList();
+                (kind == LaterCommands.REPLICAS ? votersAndLearners() : voters())
+                        .stream()
+                                .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
+                                .toList();
         return link.allRead(kind, staying, d.getId());
     }
 

@@ -92,7 +92,9 @@ public enum LaterCommands {
             case MEMBERS -> state.knowsMembers();
             case KEYS -> state.knowsKeys();
             case CREATIONS -> state.knowsCreations();
-            case REPLICAS -> state.replicasSetting() == Replicas.EXPLICIT_THREE;
+            // Both came with one version, and the budget is set without any statement.
+            case REPLICAS ->
+                    state.replicasSetting() == Replicas.EXPLICIT_THREE || BUDGETS.isIn(state);
             case BUDGETS -> state.memory().budget().isSet();
         };
     }
