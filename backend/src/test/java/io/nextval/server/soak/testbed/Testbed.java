@@ -34,7 +34,9 @@ public final class Testbed implements AutoCloseable {
 
     /** Snapshots, purges and the replacement of dead voters happen within seconds. */
     private static final String[] SETTINGS = {
-        "-Dnextval.raft.snapshotThreshold=300", "-Dnextval.raft.logPreserve=30"
+        "-Dnextval.raft.snapshotThreshold=300",
+        "-Dnextval.raft.logPreserve=30",
+        "-Dnextval.raft.replaceVoterAfterMillis=4000"
     };
 
     private final Equipment equipment;
