@@ -132,7 +132,7 @@ final class CrashImages implements Consumer<Event> {
     }
 
     private void crashAt(String event) {
-        if (!event.matches(".*? " + node + "\\b.*") || event.endsWith("lock")) {
+        if (!event.matches(".*? " + node + "\\b.*") || event.matches(".*(lock|disk-probe)")) {
             return;
         }
         Kind kind = kind(event);

@@ -244,6 +244,9 @@ class CrashPointsFaultIT {
     private static long firstIndex(NodeAddress node) throws IOException {
         long latest = 0;
         for (Path group : list(node.data().resolve("raft"))) {
+            if (!Files.isDirectory(group)) {
+                continue;
+            }
             long first =
                     list(group.resolve("current")).stream()
                             .map(file -> String.valueOf(file.getFileName()))
