@@ -290,7 +290,8 @@ class LimitsIT {
     void endsThoseWhoReadNothingWhenTogetherTheyLeaveTooMuch() throws IOException {
         answer = text(8 << 20);
         WireClient reader = loggedIn();
-        ask(5, 6);
+        // Each leaves about half of what all may leave.
+        ask(5, (int) (HeapPlan.OF_JVM.unreadReplyBytes() / 2 / (8 << 20)) + 1);
         await().atMost(LIMIT).until(() -> listener.connections() <= 4);
         for (int i = 0; i < 20; i++) {
             assertThat(reader.request(new GetTopology())).isEqualTo(answer);

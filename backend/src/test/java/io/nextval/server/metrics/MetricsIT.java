@@ -95,8 +95,9 @@ class MetricsIT {
             assertThat(labels(sample.group(2))).as(sample.group()).isEqualTo(metric.labels());
         }
         assertThat(EnumSet.complementOf(EnumSet.copyOf(seen)))
-                .as("only with TLS")
-                .containsExactly(Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS);
+                .as("only with TLS, or near a memory limit")
+                .containsExactly(
+                        Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, Metric.SEQUENCE_MEMORY_BYTES);
         for (Metric metric : seen) {
             String type = metric.type() == Metric.Type.INFO ? "gauge" : metric.type().name();
             assertThat(text)

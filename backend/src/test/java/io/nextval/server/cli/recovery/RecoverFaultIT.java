@@ -92,6 +92,30 @@ final class RecoverFaultIT {
         assertGoesOn(alone("n1", left.address().data()));
     }
 
+    @Test
+    void theMemoryBudgetFollowsTheRecoveredNode() {
+        TestCluster cluster = clusters.start(3, "-Xmx112m");
+        await("the first budget")
+                .atMost(Duration.ofSeconds(60))
+                .until(
+                        () ->
+                                cluster.nodes().stream()
+                                        .anyMatch(
+                                                n ->
+                                                        n.log()
+                                                                .matches(
+                                                                        "(?s).*smallest heap of 1\\d\\d MiB.*")));
+        cluster.killAll();
+        Path left = cluster.nodes().get(0).address().data();
+        RecoverRun.of(left, "--yes").done();
+
+        NodeProcess node = alone("n1", left);
+
+        await("a budget from the larger heap")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> node.log().matches("(?s).*smallest heap of 3\\d\\d MiB.*"));
+    }
+
     private NodeProcess alone(String id, Path data) {
         NodeAddress address = NodeAddress.create(id, clusters.newFolder()).withData(data);
         NodeProcess node = clusters.launch(address, address.arguments());
