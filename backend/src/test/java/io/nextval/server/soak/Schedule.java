@@ -31,6 +31,11 @@ final class Schedule {
 
     private static final int HOLD_MILLIS_MIN = 500;
     private static final int HOLD_MILLIS_MAX = 5_000;
+
+    /** Some faults last long enough for a voter to be replaced, or a leader to be moved back. */
+    private static final int LONG_HOLD_ONE_IN = 6;
+
+    private static final int LONG_HOLD_MILLIS = 15_000;
     private static final int STAGGER_MILLIS_MAX = 2_500;
 
     /** A light load leaves the processors to the nodes; a fault meets a burst of calls. */
@@ -145,7 +150,9 @@ final class Schedule {
     private void hold(Random random) {
         long begin = System.nanoTime();
         int millis = random.nextInt(HOLD_MILLIS_MIN, HOLD_MILLIS_MAX);
+        boolean longer = random.nextInt(LONG_HOLD_ONE_IN) == 0;
         if (bed.quorum().spare() >= 0) {
+            millis += longer ? LONG_HOLD_MILLIS : 0;
             Patience.hold(HOLD_MILLIS_MIN);
             awaitAnswers(SILENCE_MAX.plusSeconds(2));
         }
