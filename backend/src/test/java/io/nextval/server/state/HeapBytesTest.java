@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -120,7 +121,7 @@ class HeapBytesTest {
     void clientsThatOnceHadManyAnswers() {
         apply(createSequence(ticket(), "s", plain()));
         assertCounted(
-                8_000,
+                16_000,
                 NOISE_BYTES,
                 i -> {
                     long client =
@@ -164,15 +165,20 @@ class HeapBytesTest {
         return Base64.getEncoder().encodeToString(made);
     }
 
-    /** The serial collector leaves some garbage in place at three of four full collections. */
+    /**
+     * The use at the end of a collection, which excludes the buffer that this thread allocates
+     * next. The serial collector leaves some garbage in place at three of four full collections.
+     */
     private static long heap() {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < 4; i++) {
             ManagementFactory.getMemoryMXBean().gc();
-            least =
-                    Math.min(
-                            least,
-                            ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+            long used =
+                    ManagementFactory.getMemoryPoolMXBeans().stream()
+                            .filter(pool -> pool.getType() == MemoryType.HEAP)
+                            .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                            .sum();
+            least = Math.min(least, used);
         }
         return least;
     }
