@@ -45,11 +45,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p><b>Threads.</b> A follower takes entries of its leader on the event loop, without a hand-over.
  * A request that may wait, and those for the same group that come meanwhile, are handed over by
- * another thread, in their order. There are three kinds. A vote or a snapshot may hold the group's
- * lock during an fsync. A new term is made durable first, and a member that stands for election
- * waits for the end of that, for which it may need answers that come over this very loop. And while
- * a follower catches up, Ratis' queue to the disk fills, which has room for 4,096 entries and makes
- * whoever brings more wait.
+ * another thread, in their order. There are four kinds. The promotion of a learner waits for its
+ * timer ({@link LearnerTimer}). A vote or a snapshot may hold the group's lock during an fsync. A
+ * new term is made durable first, and a member that stands for election waits for the end of that,
+ * for which it may need answers that come over this very loop. And while a follower catches up,
+ * Ratis' queue to the disk fills, which has room for 4,096 entries and makes whoever brings more
+ * wait.
  */
 final class IncomingEntries {
     private static final CompletableFuture<AppendEntriesReplyProto> NOTHING =
@@ -189,6 +190,7 @@ final class IncomingEntries {
                             && lockHolders.get() == 0
                             && durableTerm == request.getLeaderTerm()
                             && follows(member, request)
+                            && !LearnerTimer.mayPromote(member, request)
                             && (entries == 0 || unwritten.get() + entries <= UNWRITTEN_MAX);
             CompletableFuture<CompletableFuture<AppendEntriesReplyProto>> handing =
                     waitsForNobody
@@ -218,6 +220,9 @@ final class IncomingEntries {
         /** Like {@link #handOver}, and makes the leader's term durable before any answer. */
         private CompletableFuture<AppendEntriesReplyProto> handOverDurably(
                 RaftServer.Division member, AppendEntriesRequestProto request) {
+            if (LearnerTimer.mayPromote(member, request)) {
+                LearnerTimer.stop(member);
+            }
             CompletableFuture<AppendEntriesReplyProto> answer = handOver(member, request);
             long term = request.getLeaderTerm();
             if (term > durableTerm

@@ -11,7 +11,9 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
@@ -54,18 +56,39 @@ final class LiveFollower implements Closeable {
      * @param n3 a port on this machine
      */
     LiveFollower(Path storage, CompletableFuture<Void> disk, int n3) throws IOException {
+        this(storage, disk, n3, RaftPeerRole.FOLLOWER, QUIET);
+    }
+
+    /** A learner, whose election timer wakes up often. */
+    static LiveFollower learner(Path storage) throws IOException {
+        return new LiveFollower(
+                storage,
+                CompletableFuture.completedFuture(null),
+                1,
+                RaftPeerRole.LISTENER,
+                TimeDuration.valueOf(100, TimeUnit.MILLISECONDS));
+    }
+
+    private LiveFollower(
+            Path storage,
+            CompletableFuture<Void> disk,
+            int n3,
+            RaftPeerRole role,
+            TimeDuration timeout)
+            throws IOException {
         this.storage = storage;
         port.announce(new PeerList(true, "n1,n2,n3"));
         RaftProperties p = new RaftProperties();
         RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
         RaftServerConfigKeys.setStorageDir(p, List.of(storage.toFile()));
-        RaftServerConfigKeys.Rpc.setTimeoutMin(p, QUIET);
-        RaftServerConfigKeys.Rpc.setTimeoutMax(p, QUIET.add(QUIET));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, QUIET);
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, QUIET.add(QUIET));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(p, timeout);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(p, timeout.add(timeout));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, timeout);
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, timeout.add(timeout));
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
-        RaftPeer n1 = peer("n1", port.address().port());
+        RaftPeer n1 =
+                RaftPeer.newBuilder(peer("n1", port.address().port())).setStartupRole(role).build();
         server =
                 RaftServer.newBuilder()
                         .setServerId(n1.getId())
@@ -89,6 +112,21 @@ final class LiveFollower implements Closeable {
     /** The connection from n2. */
     PeerConnection leader() {
         return leader;
+    }
+
+    /** The monitor that Ratis holds while it changes the group. */
+    Object lock() throws IOException {
+        return server.getDivision(group);
+    }
+
+    /** The first entry of the log, which makes all three nodes voters. */
+    AppendEntriesRequestProto promotion() {
+        RaftConfigurationProto.Builder voters = RaftConfigurationProto.newBuilder();
+        List.of(peer("n1", port.address().port()), peer("n2", 1), peer("n3", 1))
+                .forEach(voter -> voters.addPeers(voter.getRaftPeerProto()));
+        return entries(1, 0, 0).toBuilder()
+                .addEntries(LogEntryProto.newBuilder().setTerm(1).setConfigurationEntry(voters))
+                .build();
     }
 
     DivisionInfo info() throws IOException {
