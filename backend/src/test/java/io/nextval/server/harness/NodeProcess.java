@@ -103,6 +103,11 @@ public final class NodeProcess {
         paused = true;
     }
 
+    /** Has the JVM write the stacks of all its threads to its standard output (SIGQUIT). */
+    public void dumpThreads() {
+        Signals.send("QUIT", pid());
+    }
+
     /** Lets a paused process go on (SIGCONT). */
     public void resume() {
         Signals.send("CONT", pid());

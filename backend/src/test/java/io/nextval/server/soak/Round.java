@@ -70,6 +70,7 @@ record Round(
                 observed.addAll(ReplicaStates.compare(bed.cluster()));
             } catch (IOException | RuntimeException | AssertionError e) {
                 e.printStackTrace(System.out);
+                bed.dumpThreads();
                 observed.add(new Violation(Violation.Kind.NO_RECOVERY, e.toString(), List.of()));
             }
             for (String exception : workload.exceptions()) {

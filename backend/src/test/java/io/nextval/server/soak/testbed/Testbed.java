@@ -136,6 +136,15 @@ public final class Testbed implements AutoCloseable {
         }
     }
 
+    /** Leaves a thread dump in the output of each node that runs, to diagnose one that is stuck. */
+    public void dumpThreads() {
+        List<NodeProcess> running = cluster.nodes().stream().filter(NodeProcess::running).toList();
+        running.forEach(NodeProcess::dumpThreads);
+        Patience.within(
+                Duration.ofSeconds(10),
+                () -> running.stream().allMatch(node -> node.log().contains("JNI global refs")));
+    }
+
     /** A JDBC URL with every address that a node may have. */
     public String url() {
         return addresses.stream()
