@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 @Tag("thorough")
 class CiSkipsTest {
     private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
-    private static final Path SAMPLES = ROOT.resolve("backend/src/test/resources/surefire-reports");
+    private static final Path SAMPLES =
+            ROOT.resolve("backend/src/test/resources/skipped-test-samples");
     private static final String REPORTS = "module/target/failsafe-reports";
     private static final String UNLISTED = "=== SKIPPED, NOT ALLOWED: ";
 
@@ -61,7 +62,7 @@ class CiSkipsTest {
                 #!/bin/sh
                 shift 2
                 for test; do
-                    cp "$SAMPLES/TEST-sample.$test.xml" %1$s || exit 7
+                    cp "$SAMPLES/$test.xml" "%1$s/TEST-sample.$test.xml" || exit 7
                     touch -t 209901010000 "%1$s/TEST-sample.$test.xml"
                 done
                 """
@@ -105,7 +106,9 @@ class CiSkipsTest {
         allow("thorough sample.DisabledIT a reason");
         String earlier = "TEST-sample.MethodsIT.xml";
         Path stale =
-                Files.copy(SAMPLES.resolve(earlier), project.resolve(REPORTS).resolve(earlier));
+                Files.copy(
+                        SAMPLES.resolve("MethodsIT.xml"),
+                        project.resolve(REPORTS).resolve(earlier));
         Files.setLastModifiedTime(stale, FileTime.fromMillis(0));
 
         Outcome outcome = run("maven", "thorough", "DisabledIT", "PassesIT");

@@ -18,6 +18,7 @@ final class ReportPage {
             <style>
             body { font: 14px system-ui, sans-serif; margin: 2em; color: #222; }
             td, th { padding: 2px 14px 2px 0; text-align: left; }
+            pre { white-space: pre-wrap; }
             svg { font-size: 11px; display: block; }
             .HELD { color: #176f2c; } .BROKEN, .UNKNOWN { color: #b3261e; }
             </style>

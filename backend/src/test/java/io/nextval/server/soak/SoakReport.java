@@ -42,7 +42,7 @@ record SoakReport(long seed, Equipment equipment, List<Round> rounds) {
         if (!equipment.includes(kind.needs())) {
             return "left out: needs " + kind.needs().description();
         } else if (count(kind, false) > 0) {
-            return count(kind, false) + " more had no effect and do not count";
+            return count(kind, false) + " more without evidence, not counted";
         }
         return count(kind, true) == 0 ? "not reached in this run" : "";
     }
