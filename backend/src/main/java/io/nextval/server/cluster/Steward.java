@@ -53,6 +53,7 @@ final class Steward implements AutoCloseable {
 
     private final RaftNode raft;
     private final Successors successors;
+    private final PartialPartition partialPartition;
     private final String id;
     private final NodeRecord record;
     private final String zone;
@@ -82,6 +83,7 @@ final class Steward implements AutoCloseable {
             Consumer<StartupException> fatal) {
         this.raft = raft;
         this.successors = successors;
+        this.partialPartition = new PartialPartition(raft, successors);
         this.zone = zone;
         this.removed = removed;
         this.id = record.id();
@@ -131,6 +133,7 @@ final class Steward implements AutoCloseable {
             recordNode();
             recordZone();
             assignSlots();
+            partialPartition.look();
             balanceLeaders();
             saveStates();
             learnWhatAllRead();

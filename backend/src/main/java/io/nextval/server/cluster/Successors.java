@@ -2,11 +2,12 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.raft.GroupMember;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -17,17 +18,25 @@ import java.util.stream.Collectors;
 /**
  * Which other nodes are fit to take a lead now, as they say themselves. One that has just started
  * has the log soon, but has yet to apply it, and to compile its code; callers would wait for both.
- * One whose disk is overdue could commit nothing. {@link #fit} blocks for a moment; the rest may be
- * called from any thread.
+ * One whose disk is overdue could commit nothing. {@link #fit} and {@link #connected} block for a
+ * moment; the rest may be called from any thread.
  */
 final class Successors {
     private static final Logger LOG = LoggerFactory.getLogger(Successors.class);
     private static final long ANSWER_MILLIS = 200;
 
+    /** Enough to connect and ask over a slow link. */
+    private static final long SURVEY_MILLIS = 800;
+
+    // The last word of an answer; older versions send neither, and ignore both.
+    private static final String CONNECTED = "connected";
+    private static final String PARTIAL = "partial";
+
     private final OtherNodes others;
     private final List<GroupMember> groups;
     private final BooleanSupplier diskOverdue;
     private volatile boolean practised;
+    private volatile long declineUntilNanos = System.nanoTime();
 
     /**
      * @param groups of this node
@@ -44,32 +53,66 @@ final class Successors {
         practised = true;
     }
 
-    /** The groups that this node is fit to lead, as in {@code groups 0 2}. */
+    /** Whether this node hears a leader in every group. */
+    boolean hearsAllLeaders() {
+        return groups.stream().noneMatch(member -> member.leader().isEmpty());
+    }
+
+    /** Keeps the balancer from giving this node a group again before this time. */
+    void declineUntil(long nanos) {
+        declineUntilNanos = nanos;
+    }
+
+    /** The groups that this node is fit to lead, as in {@code groups 0 2 connected}. */
     private String own() {
-        boolean able = practised && !diskOverdue.getAsBoolean();
+        boolean able =
+                practised
+                        && !diskOverdue.getAsBoolean()
+                        && System.nanoTime() - declineUntilNanos >= 0;
         return groups.stream()
                 .filter(member -> able && member.keepsUp())
                 .map(member -> " " + member.group())
-                .collect(Collectors.joining("", "groups", ""));
+                .collect(
+                        Collectors.joining(
+                                "", "groups", " " + (hearsAllLeaders() ? CONNECTED : PARTIAL)));
     }
 
-    /** Whether a node says that it is fit to lead a group; one of an older version always is. */
+    /**
+     * Whether a node says that it is fit to lead a group; one of the first release always is. A
+     * node that misses a leader is not, unless this node misses one too.
+     */
     boolean fit(String node, GroupMember member) {
-        CompletableFuture<String> answer =
-                others.ask(OtherNodes.WHICH_LEADS, ANSWER_MILLIS).get(node);
-        if (answer == null) {
-            return false;
-        }
+        List<String> words =
+                words(
+                        node,
+                        others.ask(OtherNodes.WHICH_LEADS, ANSWER_MILLIS).get(node),
+                        ANSWER_MILLIS);
+        return words.equals(List.of(""))
+                || (words.contains(Integer.toString(member.group()))
+                        && !(words.contains(PARTIAL) && hearsAllLeaders()));
+    }
+
+    /** The other nodes that hear a leader in every group. Blocks for up to a second. */
+    List<String> connected() {
+        Map<String, CompletableFuture<String>> answers =
+                others.ask(OtherNodes.WHICH_LEADS, SURVEY_MILLIS);
+        return answers.keySet().stream()
+                .filter(node -> words(node, answers.get(node), SURVEY_MILLIS).contains(CONNECTED))
+                .toList();
+    }
+
+    /** Empty if the node does not answer. */
+    private static List<String> words(
+            String node, @Nullable CompletableFuture<String> answer, long millis) {
         try {
-            String text = answer.get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
-            return text.isEmpty()
-                    || Arrays.asList(text.split(" ", -1))
-                            .contains(Integer.toString(member.group()));
+            if (answer != null) {
+                return List.of(answer.get(millis, TimeUnit.MILLISECONDS).split(" ", -1));
+            }
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("{} does not say which groups it can lead", node, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return false;
+        return List.of();
     }
 }
