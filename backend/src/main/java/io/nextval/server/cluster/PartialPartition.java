@@ -6,9 +6,10 @@ import io.nextval.server.raft.RaftNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,7 +37,7 @@ final class PartialPartition {
 
     private final RaftNode raft;
     private final Successors successors;
-    private final Map<String, Long> failedNanos = new HashMap<>();
+    private final Map<String, Long> failedNanos = new ConcurrentHashMap<>();
     private long moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
 
     PartialPartition(RaftNode raft, Successors successors) {
@@ -56,9 +57,32 @@ final class PartialPartition {
                 failedNanos
                         .values()
                         .removeIf(failed -> System.nanoTime() - failed > HOLD_OFF_NANOS);
-                raft.members().forEach(member -> move(member, connected));
+                moveAll(connected);
             }
             moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
+        }
+    }
+
+    /**
+     * All at once: if this node cannot hear its successor, each transfer takes its full timeout.
+     */
+    private void moveAll(List<String> connected) {
+        List<Thread> moves = new ArrayList<>();
+        for (GroupMember member : raft.members()) {
+            if (member.leading() && !connected.isEmpty()) {
+                Thread move =
+                        new Thread(() -> move(member, connected), "hand-over-" + member.group());
+                move.setDaemon(true);
+                move.start();
+                moves.add(move);
+            }
+        }
+        try {
+            for (Thread move : moves) {
+                move.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the node is closing
         }
     }
 
@@ -73,7 +97,7 @@ final class PartialPartition {
                         member.group(),
                         node);
                 successors.declineUntil(System.nanoTime() + HOLD_OFF_NANOS);
-                if (raft.transfer(member, node)) {
+                if (raft.transfer(member, node) || !member.leading()) {
                     return;
                 }
                 failedNanos.put(node, System.nanoTime());

@@ -1,6 +1,7 @@
 package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.harness.Clusters;
 import io.nextval.server.harness.Link;
@@ -16,8 +17,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Every group keeps its quorum, but the catalog's leader cannot reach the leader of a group. */
 @Timeout(240)
@@ -38,6 +41,45 @@ class PartialPartitionFaultIT {
         dropAcross(false);
     }
 
+    /** Such a leader never hears of its successor, so Ratis reports each transfer as failed. */
+    @Test
+    void aLeaderThatNoNodeCanConnectToHandsAllItsGroupsToTheOnlyNodeItReaches() {
+        try (Testbed bed = new Testbed(clusters, 3, Equipment.NONE)) {
+            bed.start();
+            TestCluster cluster = bed.cluster();
+            cluster.awaitLeadersWhereTheyBelong();
+            NodeProcess leader = cluster.leaderOf(0);
+            NodeProcess reached = cluster.leaderOf(1);
+            NodeProcess other = cluster.leaderOf(2);
+
+            block(
+                    bed.network().link(reached, leader),
+                    bed.network().link(other, leader),
+                    bed.network().link(leader, other));
+
+            await("both of its groups have moved")
+                    .atMost(Duration.ofSeconds(15))
+                    .until(
+                            () ->
+                                    Stream.of(0, 3)
+                                            .allMatch(
+                                                    group ->
+                                                            cluster.findLeader(group)
+                                                                    .filter(
+                                                                            node ->
+                                                                                    !node.equals(
+                                                                                            leader))
+                                                                    .isPresent()));
+        }
+    }
+
+    private static void block(Link... links) {
+        for (Link link : links) {
+            link.requests().block();
+            link.replies().block();
+        }
+    }
+
     private void dropAcross(boolean bridge) throws SQLException {
         try (Testbed bed = new Testbed(clusters, 3, Equipment.NONE)) {
             bed.start();
@@ -56,10 +98,7 @@ class PartialPartitionFaultIT {
                             ? bed.network().link(leader, catalog)
                             : bed.network().link(third, leader);
 
-            for (Link link : List.of(bed.network().link(catalog, leader), other)) {
-                link.requests().block();
-                link.replies().block();
-            }
+            block(bed.network().link(catalog, leader), other);
             Sql.execute(cluster.url() + PATIENCE, "DROP SEQUENCE " + String.join(", ", names));
 
             for (String name : names) {
