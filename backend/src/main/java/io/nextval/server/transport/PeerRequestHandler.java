@@ -98,12 +98,13 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
                 if (request.getPreVote() && LostLeaders.hasIds(request.getServerRequest())) {
                     heirs.told(request);
                 }
+                boolean due = silent.isDue(request);
                 runWriting(
                         context,
                         call,
                         number,
                         request.getServerRequest(),
-                        () -> vote(request, context.executor()));
+                        () -> vote(request, due, context.executor()));
             }
             case INSTALL_SNAPSHOT -> {
                 InstallSnapshotRequestProto request =
@@ -188,12 +189,16 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
                         .whenComplete((reply, failure) -> unlock.run()));
     }
 
-    private RequestVoteReplyProto vote(RequestVoteRequestProto request, Executor loop)
+    private RequestVoteReplyProto vote(
+            RequestVoteRequestProto request, boolean leaderSilent, Executor loop)
             throws IOException {
         RaftGroupId group =
                 RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
         RequestVoteReplyProto reply =
                 rivals.answer(server.getDivision(group), request, server.requestVote(request));
+        if (leaderSilent) {
+            reply = SilentLeaders.grant(server.getDivision(group), request, reply);
+        }
         DurableVotes.force(server, request, disk);
         if (reply.getServerReply().getSuccess()) {
             loop.execute(() -> silent.agreed(group));

@@ -1,10 +1,13 @@
 package io.nextval.server.transport;
 
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +56,9 @@ final class SilentLeaders {
         /** How many looks ago the leader was heard of. */
         private int looks;
 
+        /** The same, but not set back when this node agrees to an election. */
+        private long looksSinceHeard;
+
         /** Counts this node's questions, of which only the last is of interest. */
         private int question;
     }
@@ -69,7 +75,46 @@ final class SilentLeaders {
 
     /** Something came from a leader of this group, which exists here. */
     void heard(RaftGroupId group) {
-        groups.computeIfAbsent(group, id -> new Silence()).looks = 0;
+        Silence silence = groups.computeIfAbsent(group, id -> new Silence());
+        silence.looks = 0;
+        silence.looksSinceHeard = 0;
+    }
+
+    /** Whether this is a pre-vote in a group whose leader has been silent for two seconds. */
+    boolean isDue(RequestVoteRequestProto question) {
+        if (!question.getPreVote() || !LostLeaders.hasIds(question.getServerRequest())) {
+            return false;
+        }
+        Silence silence =
+                groups.get(
+                        RaftGroupId.valueOf(question.getServerRequest().getRaftGroupId().getId()));
+        return silence != null && silence.looksSinceHeard >= LOOKS_MAX - 1;
+    }
+
+    /**
+     * Grants a pre-vote that {@link #isDue}, if only the silent leader stands against it. Ratis
+     * takes each pre-vote that it grants for a sign of life of the leader, and refuses others for
+     * an election timeout. Three survivors of five then refuse each other in turn, without end. A
+     * pre-vote binds nobody, so this cannot affect safety. Any thread.
+     */
+    static RequestVoteReplyProto grant(
+            RaftServer.Division member,
+            RequestVoteRequestProto question,
+            RequestVoteReplyProto answer) {
+        RaftPeerId candidate = RaftPeerId.valueOf(question.getServerRequest().getRequestorId());
+        boolean eligible =
+                member.getInfo().isFollower()
+                        && member.getInfo().getLeaderId() != null
+                        && member.getRaftConf().getPeer(candidate, RaftPeerRole.FOLLOWER) != null
+                        && question.getCandidateTerm() >= answer.getTerm()
+                        && TermIndex.valueOf(question.getCandidateLastEntry())
+                                        .compareTo(TermIndex.valueOf(answer.getLastEntry()))
+                                >= 0;
+        return eligible
+                ? answer.toBuilder()
+                        .setServerReply(answer.getServerReply().toBuilder().setSuccess(true))
+                        .build()
+                : answer;
     }
 
     /** This node has agreed to an election in which another one stands. */
@@ -85,6 +130,7 @@ final class SilentLeaders {
         groups.forEach(
                 (group, silence) -> {
                     silence.looks++;
+                    silence.looksSinceHeard++;
                     if (silence.looks >= LOOKS_MAX) {
                         look(group, silence);
                     }
