@@ -62,7 +62,12 @@ class FiveNodesFaultIT {
         }
 
         Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n2");
-        Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n3");
+        // The groups still change their voters and leaders, and a removal is refused meanwhile.
+        await("the second removal")
+                .atMost(Duration.ofSeconds(60))
+                .ignoreExceptionsMatching(
+                        e -> e instanceof SQLException sql && "55000".equals(sql.getSQLState()))
+                .untilAsserted(() -> Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n3"));
         Voters.awaitEach(
                 cluster, group -> assertThat(group.members()).containsExactly("n1", "n4", "n5"));
     }
