@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,8 @@ public final class RaftNode implements AutoCloseable {
     private final ExecutorService saver;
     private final RaftServer server;
     private final ServerTls tls;
+    private final Consumer<StartupException> fatal;
+    private volatile boolean closed;
 
     /**
      * Opens the storage in {@code folder}, recovering every group found there, and starts to talk
@@ -90,6 +93,7 @@ public final class RaftNode implements AutoCloseable {
             ServerTls tls,
             Consumer<StartupException> fatal) {
         this.tls = tls;
+        this.fatal = fatal;
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);
         this.addresses = new ConcurrentHashMap<>(peers);
@@ -103,7 +107,7 @@ public final class RaftNode implements AutoCloseable {
         if (clusterId != null) {
             belongTo(clusterId, groups);
         }
-        this.server = open(id, folder, port, fatal);
+        this.server = open(id, folder, port);
     }
 
     /** Says which cluster this node is of, if that was not known before. */
@@ -136,8 +140,7 @@ public final class RaftNode implements AutoCloseable {
         return addresses.entrySet().stream().map(e -> peer(e.getKey(), e.getValue())).toList();
     }
 
-    private RaftServer open(
-            String id, Path folder, PeerPort port, Consumer<StartupException> fatal) {
+    private RaftServer open(String id, Path folder, PeerPort port) {
         rewriteUnsyncedTails(folder);
         RaftServer opened = null;
         try {
@@ -152,7 +155,7 @@ public final class RaftNode implements AutoCloseable {
                             .setProperties(RaftSettings.server(folder, addresses.size() <= 1))
                             .setParameters(PeerRpcType.parameters(tls, port))
                             .setOption(RaftStorage.StartupOption.RECOVER)
-                            .setStateMachineRegistry(g -> stateMachine(g, fatal))
+                            .setStateMachineRegistry(this::stateMachine)
                             .build();
             for (RaftPeer peer : peers()) { // before the logs tell where they were once
                 PeerRpcType.find(opened, peer);
@@ -268,15 +271,34 @@ public final class RaftNode implements AutoCloseable {
 
     /**
      * Closes a group and opens it again, when it is to learn where it voted before: Ratis would go
-     * on as a member, and end the group at the next election.
+     * on as a member, and end the group at the next election. If that fails, the node stops: it
+     * would otherwise run without this replica, unnoticed.
      */
-    public void reopen(GroupMember member) throws IOException {
+    public void reopen(GroupMember member) throws InterruptedException {
         RaftServer.Division before = member.division();
         if (before == null) {
             return;
         }
         PeerRpcType.refuseEntries(server, member.groupId());
         member.unbind();
+        try {
+            remove(member);
+            // The close begins a snapshot, whose files the next opening would delete or misread.
+            saver().submit(() -> {}).get();
+            add(member, before.getGroup(), false);
+        } catch (IOException | ExecutionException | RuntimeException e) {
+            if (!closed && !Thread.currentThread().isInterrupted()) {
+                fatal.accept(
+                        new StartupException(
+                                StartupException.EXIT_DATA,
+                                "group %d cannot be opened again as a learner (%s); check the disk, then start this node again"
+                                        .formatted(member.group(), rootMessage(e)),
+                                e));
+            }
+        }
+    }
+
+    private void remove(GroupMember member) throws IOException {
         RaftClientReply reply =
                 server.groupManagement(
                         GroupManagementRequest.newRemove(
@@ -289,7 +311,6 @@ public final class RaftNode implements AutoCloseable {
         if (!reply.isSuccess()) {
             throw new IOException("group " + member.group() + ": " + reply.getException());
         }
-        add(member, before.getGroup(), false);
     }
 
     /**
@@ -423,6 +444,11 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
+    /** The one thread that writes the snapshots of all groups. */
+    ExecutorService saver() {
+        return saver;
+    }
+
     /** Number of a group that Ratis gave up, or -1 if all are well. */
     public int failedGroup() {
         for (GroupMember m : members()) {
@@ -441,7 +467,7 @@ public final class RaftNode implements AutoCloseable {
                 tls);
     }
 
-    private GroupStateMachine stateMachine(RaftGroupId id, Consumer<StartupException> fatal) {
+    private GroupStateMachine stateMachine(RaftGroupId id) {
         GroupMember member = member(id);
         return new GroupStateMachine(member.group(), member, saver, fatal);
     }
@@ -469,6 +495,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void close(@Nullable RaftServer opened) {
+        closed = true;
         members.forEach(GroupMember::close);
         try {
             if (opened != null) {
