@@ -135,14 +135,19 @@ final class GroupLayout {
             }
             return heirs.isEmpty() || (odd && !needsHeir) ? null : now.withMember(heirs.get(0));
         }
-        String surplus = first(now.members(), p -> !wanted.contains(p) && !p.equals(self));
-        if (surplus == null || members.size() < wanted.size() || wanted.size() < 3) {
+        if (wanted.size() < 3) {
             return null;
         }
+        String surplus = first(now.members(), p -> !wanted.contains(p) && !p.equals(self));
         if (members.size() > wanted.size()) {
-            return now.demoted(surplus);
+            // A silent voter goes first; if it is wanted, it displaces the surplus one on return.
+            String silent = first(now.members(), p -> !ready.test(p) && !p.equals(self));
+            String demoted = silent != null ? silent : surplus;
+            return demoted == null ? null : now.demoted(demoted);
         }
-        return heirs.isEmpty() ? null : now.demoted(surplus).withMember(heirs.get(0));
+        return heirs.isEmpty() || surplus == null
+                ? null
+                : now.demoted(surplus).withMember(heirs.get(0));
     }
 
     /**

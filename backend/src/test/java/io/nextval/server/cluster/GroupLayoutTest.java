@@ -98,6 +98,20 @@ class GroupLayoutTest {
         assertThat(settled.learners()).containsExactly("n3", "n4");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n0", "n1", "n2", "n3"})
+    void aGroupThatShrinksKeepsTheVotersThatAnswer(String dead) {
+        List<String> all = List.of("n0", "n1", "n2", "n3");
+        List<String> live = all.stream().filter(node -> !node.equals(dead)).toList();
+        for (int group = 0; group <= GROUPS; group++) {
+            GroupPeers four = new GroupPeers(all, List.of(), true);
+
+            GroupPeers three = settle(group, four, nodes(4), live.get(0), Set.of(dead));
+
+            assertThat(three.members()).as("group %s", group).isEqualTo(live);
+        }
+    }
+
     /**
      * Clusters grow and shrink at random, also while earlier changes are under way and nodes are
      * down. Each step is one that Raft can do safely, and the groups end up where they should be.
