@@ -165,7 +165,8 @@ final class PeerConnection implements AutoCloseable {
                 () -> {
                     Channel open = channel;
                     if (open != null && !waiting.isEmpty()) {
-                        LOG.info("connection to {} is given up: {}", name, why);
+                        LOG.atLevel(gate.opens("reset") ? Level.INFO : Level.DEBUG)
+                                .log("connection to {} is given up: {}", name, why);
                         var unused = open.close();
                     }
                 });

@@ -79,6 +79,9 @@ final class PipelinedAppender extends LogAppenderBase {
     /** So often a follower hears of its leader at least, give or take the wait above. */
     private static final long HEARTBEAT_MILLIS = 250;
 
+    /** Each attempt reads the snapshot, and new entries wake the thread all the time. */
+    private static final long SNAPSHOT_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     /** A request without an answer yet; firstIndex is -1 for one without entries. */
     private record Pending(long callId, long firstIndex, Timestamp sent) {}
 
@@ -90,6 +93,9 @@ final class PipelinedAppender extends LogAppenderBase {
     private final Deque<Pending> pending = new ArrayDeque<>();
     private int pendingEntries;
     private boolean probing = true;
+
+    /** The appender's own thread only. */
+    private long snapshotNotBefore = System.nanoTime();
 
     /** The event loop only, as all below. */
     private boolean commitCheckScheduled;
@@ -163,7 +169,7 @@ final class PipelinedAppender extends LogAppenderBase {
             }
             scheduleCommitCheck();
         } catch (RaftLogIOException | RuntimeException e) {
-            LOG.warn("{}: entries could not be sent and are tried again", this, e);
+            logFailure("entries", e);
         }
     }
 
@@ -227,11 +233,18 @@ final class PipelinedAppender extends LogAppenderBase {
                 send(true);
             }
         } catch (RaftLogIOException | RuntimeException e) {
-            LOG.warn("{}: the commit index could not be sent", this, e);
+            logFailure("the commit index", e);
         }
         if (open || untold) {
             scheduleCommitCheck();
         }
+    }
+
+    /** Ratis throws when the term changes under a request; that is no cause for a warning. */
+    private void logFailure(String what, Exception cause) {
+        LOG.atLevel(getServer().getInfo().isLeader() && isRunning() ? Level.WARN : Level.DEBUG)
+                .setCause(cause)
+                .log("{}: {} could not be sent", this, what);
     }
 
     /** Sends one request, if there is something to send and room for it. */
@@ -310,11 +323,15 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     private void installSnapshot(SnapshotInfo snapshot) throws IOException {
-        LOG.info(
-                "{}: the follower needs entry {}, which the log does not have; sending {}",
-                this,
-                getFollower().getNextIndex(),
-                snapshot);
+        if (System.nanoTime() - snapshotNotBefore < 0) {
+            return;
+        }
+        LOG.atLevel(gate.opens("sending") ? Level.INFO : Level.DEBUG)
+                .log(
+                        "{}: the follower needs entry {}, which the log does not have; sending {}",
+                        this,
+                        getFollower().getNextIndex(),
+                        snapshot);
         @Nullable InstallSnapshotReplyProto reply = null;
         try {
             for (InstallSnapshotRequestProto chunk :
@@ -330,6 +347,7 @@ final class PipelinedAppender extends LogAppenderBase {
                 }
             }
         } catch (IOException | RuntimeException e) {
+            snapshotNotBefore = System.nanoTime() + SNAPSHOT_RETRY_NANOS;
             LOG.atLevel(gate.opens("snapshot") ? Level.WARN : Level.DEBUG)
                     .log(
                             "{}: the snapshot could not be sent and is tried again: {}",

@@ -30,7 +30,8 @@ import java.util.function.Function;
  * node that was paused itself, or is so busy that its looks come late, waits longer.
  *
  * <p><b>Two that stand at once</b> would split the votes. So the members ask in turns, and who has
- * agreed to another one's election leaves it some time.
+ * agreed to another one's election leaves it some time. A member that agreed once must be able to
+ * agree again if that election fails: see {@link #grant}.
  */
 final class SilentLeaders {
     private static final Logger LOG = LoggerFactory.getLogger(SilentLeaders.class);
