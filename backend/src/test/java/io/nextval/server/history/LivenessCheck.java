@@ -1,6 +1,8 @@
 package io.nextval.server.history;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -83,8 +85,13 @@ final class LivenessCheck {
         if (waited > limitNanos && waiting != null) {
             findings.add(
                     Violation.Kind.LIVENESS,
-                    "%s was silent for %.1f s although a quorum was healthy"
-                            .formatted(waiting.sequence(), waited / 1e9),
+                    "%s was silent for %.1f s from %s on, although a quorum was healthy"
+                            .formatted(
+                                    waiting.sequence(),
+                                    waited / 1e9,
+                                    Instant.now()
+                                            .minusNanos(System.nanoTime() - from)
+                                            .truncatedTo(ChronoUnit.MILLIS)),
                     waiting);
         }
     }

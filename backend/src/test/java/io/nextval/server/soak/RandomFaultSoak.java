@@ -51,7 +51,7 @@ class RandomFaultSoak {
                         .resolve("seed-" + seed + ".html");
         Files.writeString(page, ReportPage.of(report));
         System.out.println(report + "report: " + page.toAbsolutePath());
-        assertThat(report.verdict()).as(report.headline()).isEqualTo(Report.Verdict.HELD);
+        assertThat(report.verdict()).as("%s", report).isEqualTo(Report.Verdict.HELD);
     }
 
     private List<Round> run(long seed, Duration time, Equipment equipment) throws SQLException {

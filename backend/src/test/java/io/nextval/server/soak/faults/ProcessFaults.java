@@ -141,7 +141,7 @@ final class ProcessFaults {
     static void awaitBack(Testbed bed, List<NodeProcess> nodes) {
         for (NodeProcess node : nodes) {
             bed.cluster().awaitAnswering(node);
-            bed.victims().release(List.of(node));
+            bed.victims().releaseStarted(node);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.soak.testbed;
 import io.nextval.server.harness.NodeProcess;
 import io.nextval.server.history.HealthySpan;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,12 @@ import java.util.Map;
  * as at most (n - 1) / 2 are named.
  */
 public final class Quorum {
+    /**
+     * A node accepts connections long before it has replayed its logs and compiled its code, and
+     * all nodes that start together share this machine's processors.
+     */
+    public static final Duration START_ALLOWANCE = Duration.ofSeconds(10);
+
     private final Map<String, Integer> impairments = new HashMap<>();
     private final List<HealthySpan> spans = new ArrayList<>();
     private int size;
@@ -37,6 +44,18 @@ public final class Quorum {
         nodes.forEach(
                 node -> impairments.computeIfPresent(node.id(), (id, n) -> n > 1 ? n - 1 : null));
         update();
+    }
+
+    /**
+     * As {@link #restore}, for nodes that were just started. If the quorum depends on them, it
+     * counts as healthy only after {@link #START_ALLOWANCE}.
+     */
+    public void restoreStarted(List<NodeProcess> nodes) {
+        boolean lost = !healthy;
+        restore(nodes);
+        if (lost && healthy) {
+            sinceNanos += START_ALLOWANCE.toNanos();
+        }
     }
 
     /** A node has joined and has its votes, or has left. */
@@ -64,6 +83,7 @@ public final class Quorum {
         if (healthy) {
             all.add(new HealthySpan(sinceNanos, System.nanoTime()));
         }
+        all.removeIf(span -> span.untilNanos() - span.fromNanos() <= 0);
         return all;
     }
 

@@ -62,6 +62,12 @@ public final class Victims {
         quorum.restore(nodes);
     }
 
+    /** Releases a node that was started again. */
+    public void releaseStarted(NodeProcess node) {
+        claimed.remove(node);
+        quorum.restoreStarted(List.of(node));
+    }
+
     /** Keeps other faults off a node that is joining, and does not count towards a quorum yet. */
     public void shield(NodeProcess joining, boolean shielded) {
         if (shielded) {
