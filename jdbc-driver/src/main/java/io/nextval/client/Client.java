@@ -9,6 +9,7 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Pong;
 import io.nextval.wire.Program;
@@ -21,6 +22,8 @@ import io.nextval.wire.program.ProgramKind;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +95,16 @@ public final class Client {
     public Result execute(
             PreparedProgram prepared, List<@Nullable Object> parameters, Deadline deadline)
             throws ClientException {
+        return execute(prepared, parameters, ZoneOffset.UTC, deadline);
+    }
+
+    /** The same for a session in this time zone, in which a query reads and computes dates. */
+    public Result execute(
+            PreparedProgram prepared,
+            List<@Nullable Object> parameters,
+            ZoneId zone,
+            Deadline deadline)
+            throws ClientException {
         for (Object parameter : parameters) {
             if (parameter instanceof String text) {
                 checkText(text);
@@ -100,12 +113,16 @@ public final class Client {
         String schema = prepared.schema();
         String sql = prepared.sql();
         Program program = prepared.program();
+        String timeZone = zone.equals(ZoneOffset.UTC) ? Execute.UTC : zone.getId();
         Frame reply =
                 program.kind() == ProgramKind.COMMAND
                         ? once(
                                 new CommandRequest(program.slot(), schema, sql, parameters),
                                 deadline)
-                        : ask(prepared, new Execute(-1, null, schema, sql, parameters), deadline);
+                        : ask(
+                                prepared,
+                                new Execute(-1, null, schema, sql, parameters, timeZone),
+                                deadline);
         if (reply instanceof Result result) {
             return result;
         }
@@ -208,15 +225,21 @@ public final class Client {
     /**
      * Sets the sequence's last value, once; with {@code called} false it is the next value.
      *
+     * @return the server's warnings
      * @throws ClientException 08007 if it may or may not have been set
      */
-    public void setValue(SequenceHandle sequence, long value, boolean called, Deadline deadline)
+    public List<Notice> setValue(
+            SequenceHandle sequence, long value, boolean called, Deadline deadline)
             throws ClientException {
         Frame reply = once(new SetValueRequest(sequence, value, called), deadline);
+        if (reply instanceof Result result) {
+            return result.notices();
+        }
         if (!(reply instanceof Granted granted)) {
             throw Call.failure(reply);
         }
         sequence.learn(granted.sequenceId());
+        return List.of();
     }
 
     /** Returns when a node has shown a sign of life. */

@@ -8,13 +8,17 @@ import java.util.List;
  * Runs a statement as text: a command at its group's leader with a ticket, a query at any node with
  * group {@code -1} and no ticket. Parameters are null, Long, String, Boolean, and from version 2 on
  * BigDecimal, Double or Instant. Answered by {@link Result}, {@link Redirect} or {@link Failure}.
+ *
+ * @param timeZone the session's time zone as a {@link java.time.ZoneId}; from version 5 on it may
+ *     be other than {@link #UTC}
  */
 public record Execute(
         int group,
         @Nullable Ticket ticket,
         String schema,
         String sql,
-        List<@Nullable Object> parameters)
+        List<@Nullable Object> parameters,
+        String timeZone)
         implements Frame {
     /**
      * In the place of a text: the parameters are CREATE SEQUENCE statements, to be executed by the
@@ -23,6 +27,34 @@ public record Execute(
      * and servers whose cluster has older nodes NV007.
      */
     public static final String EACH = "CREATE EACH SEQUENCE";
+
+    /** The time zone of a frame that names none. */
+    public static final String UTC = "UTC";
+
+    /** The first protocol version whose Execute can name a time zone. */
+    public static final int TIME_ZONE_VERSION = 5;
+
+    /** A statement in UTC. */
+    public Execute(
+            int group,
+            @Nullable Ticket ticket,
+            String schema,
+            String sql,
+            List<@Nullable Object> parameters) {
+        this(group, ticket, schema, sql, parameters, UTC);
+    }
+
+    /** Whether the frame names a time zone, which requires version 5. */
+    public boolean hasTimeZone() {
+        return !timeZone.equals(UTC);
+    }
+
+    /** The frame as a server of this protocol version can read it. */
+    public Execute forVersion(int version) {
+        return version < TIME_ZONE_VERSION && hasTimeZone()
+                ? new Execute(group, ticket, schema, sql, parameters)
+                : this;
+    }
 
     @Override
     public int type() {

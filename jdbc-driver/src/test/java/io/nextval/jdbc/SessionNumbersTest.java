@@ -2,15 +2,22 @@ package io.nextval.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.client.ScriptedCluster;
 import io.nextval.client.ScriptedNode.Drop;
+import io.nextval.client.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Result;
 import io.nextval.wire.SetValue;
+import io.nextval.wire.program.ResultColumn;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -210,5 +217,41 @@ class SessionNumbersTest {
                                 "select nextval('a'), currval('a')"
                                         + " from generate_series(1, 1000001)"))
                 .containsExactly(1L, 1L, 2L, 2L);
+    }
+
+    @Test
+    void passesOnTheWarningsOfSetval() throws SQLException {
+        Say warning =
+                new Say(
+                        new Result(
+                                List.of(new ResultColumn("setval", "int8")),
+                                List.of(List.of(41L)),
+                                -1,
+                                List.of(new Notice("01000", "3 keys were forgotten"))));
+        sql.cluster.node(0).once(SetValue.class, warning);
+        assertThat(sql.cells("select setval('a', 41), currval('a')")).containsExactly(41L, 41L);
+        assertThat((Throwable) sql.statement.getWarnings()).hasMessage("3 keys were forgotten");
+
+        sql.cluster.node(0).once(SetValue.class, warning);
+        sql.statement.addBatch("select setval('a', 41)");
+        sql.statement.addBatch("select setval('a', 42)");
+        sql.statement.executeBatch();
+        assertThat((Throwable) sql.statement.getWarnings()).hasMessage("3 keys were forgotten");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, UTC", "5, Asia/Kolkata"})
+    void sendsItsTimeZoneToServersThatCanReadIt(int version, String sent) throws SQLException {
+        try (ScriptedCluster cluster = new ScriptedCluster(1)) {
+            cluster.node(0).version(version);
+            try (Connection connection = DriverManager.getConnection(cluster.url());
+                    Statement statement = connection.createStatement()) {
+                statement.execute("set timezone = 'Asia/Kolkata'");
+                statement.execute("list all");
+            }
+            assertThat(cluster.node(0).requests(Execute.class))
+                    .extracting(Execute::timeZone)
+                    .containsExactly(sent);
+        }
     }
 }

@@ -251,7 +251,7 @@ final class Statements implements AutoCloseable {
                 return informed(
                         client.sessionUser(), known -> cluster.explain((Explain) statement, known));
             } else if (statement instanceof Select || ProgramPlanner.isQuery(statement)) {
-                SessionInfo session = session(request.schema(), client);
+                SessionInfo session = session(request.schema(), client).in(request.timeZone());
                 return later(queries.run(statement, request.parameters(), session));
             }
             return new Answered(

@@ -1,5 +1,6 @@
 package io.nextval.server.frontend;
 
+import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Granted;
@@ -18,7 +19,7 @@ import java.util.List;
 /**
  * What changes on a connection of an older protocol version. Version 1 has fewer frames and fewer
  * kinds of values, so that the newer values go to it as their texts. Versions 1 and 2 have no
- * blocks, so that their values go out as grants. Stateless.
+ * blocks, so that their values go out as grants. Versions 1 to 4 have no time zone. Stateless.
  */
 final class Versions {
     /** The first version with programs, SetValue and all kinds of values. */
@@ -34,6 +35,9 @@ final class Versions {
 
     /** True if the version has this frame from a client. */
     static boolean knows(int version, Frame request) {
+        if (request instanceof Execute execute && execute.hasTimeZone()) {
+            return version >= Execute.TIME_ZONE_VERSION;
+        }
         if (version >= LOGIN) {
             return true;
         }

@@ -3,6 +3,7 @@ package io.nextval.server.frontend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.wire.Compile;
+import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Ping;
@@ -80,5 +81,13 @@ class VersionsTest {
                                                 "x"));
         assertThat(Versions.readable(2, RESULT)).isSameAs(RESULT);
         assertThat(Versions.readable(3, RESULT)).isSameAs(RESULT);
+    }
+
+    @Test
+    void takesATimeZoneFromVersion5On() {
+        Execute zoned = new Execute(-1, null, "s", "select 1", List.of(), "Asia/Tokyo");
+        assertThat(Versions.knows(4, zoned)).isFalse();
+        assertThat(Versions.knows(4, zoned.forVersion(4))).isTrue();
+        assertThat(Versions.knows(5, zoned)).isTrue();
     }
 }

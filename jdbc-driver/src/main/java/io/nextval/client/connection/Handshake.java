@@ -10,6 +10,7 @@ import io.nextval.wire.Authenticate;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Hello;
 import io.nextval.wire.Welcome;
+import io.nextval.wire.WireLimits;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,8 +24,8 @@ import javax.net.ssl.SSLException;
 
 /** Opens a link: connects, starts TLS, says Hello, logs in, and checks the Welcome. */
 public final class Handshake {
-    /** The one version of the protocol that this client speaks. */
-    private static final int VERSION = 4;
+    /** The oldest version of the protocol that this client speaks. */
+    private static final int VERSION_MIN = 4;
 
     /** The peer answered, but not as the Nextval server that was looked for. */
     static final class Mismatch extends IOException {
@@ -108,9 +109,14 @@ public final class Handshake {
         if (!(answer instanceof Welcome welcome)) {
             throw new Mismatch("is not a Nextval server: it answered Hello with " + answer);
         }
-        if (welcome.version() != VERSION) {
+        if (welcome.version() < VERSION_MIN || welcome.version() > WireLimits.VERSION_MAX) {
             throw new Mismatch(
-                    "speaks protocol version " + welcome.version() + ", this driver " + VERSION);
+                    "speaks protocol version "
+                            + welcome.version()
+                            + ", this driver "
+                            + VERSION_MIN
+                            + " to "
+                            + WireLimits.VERSION_MAX);
         }
         return welcome;
     }
@@ -123,6 +129,10 @@ public final class Handshake {
         if (!settings.applicationName().isEmpty()) {
             properties.put("applicationName", settings.applicationName());
         }
-        return new Hello(VERSION, VERSION, "nextval-jdbc/" + DriverVersion.TEXT, properties);
+        return new Hello(
+                VERSION_MIN,
+                WireLimits.VERSION_MAX,
+                "nextval-jdbc/" + DriverVersion.TEXT,
+                properties);
     }
 }

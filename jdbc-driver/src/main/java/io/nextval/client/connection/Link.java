@@ -4,6 +4,7 @@ import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.wire.Envelope;
+import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Ping;
@@ -136,7 +137,11 @@ public final class Link {
         }
         boolean sent = false;
         try {
-            byte[] frame = FrameCodec.encode(exchange.requestId, exchange.request);
+            Frame request =
+                    exchange.request instanceof Execute execute
+                            ? execute.forVersion(welcome.version())
+                            : exchange.request;
+            byte[] frame = FrameCodec.encode(exchange.requestId, request);
             if (!writing.tryLock() && (deadline == null || !Locks.tryLock(writing, deadline))) {
                 return false;
             }

@@ -154,7 +154,9 @@ final class ProgramRunner {
     /** Has a server execute the program. */
     Result ask(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException, ClientException {
-        return connection.client().execute(program, Arrays.asList(parameters), deadline);
+        return connection
+                .client()
+                .execute(program, Arrays.asList(parameters), connection.session().zone(), deadline);
     }
 
     static void checkMayWrite(Session session, PreparedProgram program) throws SQLException {

@@ -304,7 +304,7 @@ public final class Evaluation {
         DatabaseUse database = session.database();
         try {
             if (database == null) {
-                client.setValue(sequence, number, isCalled, deadline);
+                notices.addAll(client.setValue(sequence, number, isCalled, deadline));
             } else {
                 SequenceRef ref = ref(set.sequence());
                 notices.addAll(database.setValue(sequence, ref, number, isCalled, deadline));

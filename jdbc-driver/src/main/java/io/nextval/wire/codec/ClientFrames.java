@@ -26,6 +26,11 @@ import java.util.TreeMap;
 
 /** The fields of the frames that a client sends, in their order on the wire. */
 final class ClientFrames {
+    /** The flags of an Execute. */
+    private static final int HAS_TICKET = 1;
+
+    private static final int HAS_TIME_ZONE = 2;
+
     private ClientFrames() {}
 
     static void write(Frame frame, WireWriter out) {
@@ -83,13 +88,7 @@ final class ClientFrames {
             case FrameType.HELLO -> hello(in);
             case FrameType.PREPARE -> new Prepare(in.string(), in.string());
             case FrameType.REGISTER -> new Register(in.unsignedInt(), in.uuid());
-            case FrameType.EXECUTE ->
-                    new Execute(
-                            in.signedInt(),
-                            in.bool() ? ticket(in) : null,
-                            in.string(),
-                            in.string(),
-                            in.list(WireReader::value));
+            case FrameType.EXECUTE -> execute(in);
             case FrameType.SET_VALUE ->
                     new SetValue(
                             in.unsignedInt(),
@@ -155,13 +154,36 @@ final class ClientFrames {
     private static void execute(Execute execute, WireWriter out) {
         out.signed(execute.group());
         Ticket ticket = execute.ticket();
-        out.bool(ticket != null);
+        out.u8((ticket != null ? HAS_TICKET : 0) | (execute.hasTimeZone() ? HAS_TIME_ZONE : 0));
         if (ticket != null) {
             ticket(ticket, out);
         }
         out.string(execute.schema());
         out.string(execute.sql());
         out.list(execute.parameters(), WireWriter::value);
+        if (execute.hasTimeZone()) {
+            out.string(execute.timeZone());
+        }
+    }
+
+    private static Execute execute(WireReader in) {
+        int group = in.signedInt();
+        int flags = in.u8();
+        if ((flags & ~(HAS_TICKET | HAS_TIME_ZONE)) != 0) {
+            throw new WireException("unknown flags " + flags + " in Execute");
+        }
+        Execute execute =
+                new Execute(
+                        group,
+                        (flags & HAS_TICKET) != 0 ? ticket(in) : null,
+                        in.string(),
+                        in.string(),
+                        in.list(WireReader::value),
+                        (flags & HAS_TIME_ZONE) != 0 ? in.string() : Execute.UTC);
+        if ((flags & HAS_TIME_ZONE) != 0 && !execute.hasTimeZone()) {
+            throw new WireException("Execute names the time zone UTC, which is sent as none");
+        }
+        return execute;
     }
 
     private static void hello(Hello hello, WireWriter out) {

@@ -50,7 +50,7 @@ class HandshakeFuzzTest {
             Conversation talk = new Conversation(socket, deadline);
             try {
                 Welcome welcome = Handshake.introduce(SETTINGS, socket, talk);
-                assertThat(welcome.version()).isEqualTo(4);
+                assertThat(welcome.version()).isBetween(4, 5);
                 assertThat(socket.proved()).as("proved").isEqualTo(socket.asked());
             } catch (ClientException e) {
                 assertThat(e.sqlState()).matches("28[0-9A-Z]{3}");

@@ -47,7 +47,7 @@ class FrameCodecTest {
         "02 01 05 61, text is cut short at byte 3",
         "02 01 02 c3 28 00, text is not UTF-8",
         "02 01 ff ff ff ff 07 00, text is cut short",
-        "06 01 00 02, flag is 2",
+        "06 01 00 04, unknown flags 4",
         "06 01 01 00 00 00 01 07, unknown value tag 7",
         "06 01 01 00 00 00 01 04 01 78, text is not a decimal number",
         "06 01 01 00 00 00 01 04 07 31 65 31 36 33 38 34, exceeds the limits of 1000 and 16383",
