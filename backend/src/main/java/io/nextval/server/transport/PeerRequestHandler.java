@@ -195,7 +195,10 @@ final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
         RaftGroupId group =
                 RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
         RequestVoteReplyProto reply =
-                rivals.answer(server.getDivision(group), request, server.requestVote(request));
+                LearnerVotes.answer(server.getDivision(group), request, leaderSilent);
+        if (reply == null) {
+            reply = rivals.answer(server.getDivision(group), request, server.requestVote(request));
+        }
         if (leaderSilent) {
             reply = SilentLeaders.grant(server.getDivision(group), request, reply);
         }
