@@ -262,10 +262,11 @@ final class Members implements AutoCloseable {
     /**
      * The catalog gives a node its vote as the last group, when the others have no change under way
      * for which they need a majority of those before it. Whoever is about to stop the next node
-     * looks there whether all is well.
+     * looks there whether all is well. A leader that leaves does not wait: see {@link #staying}.
      */
     private boolean mayVote(GroupMember in, String peer, Plan plan) {
         return in.group() != GroupState.CATALOG_GROUP
+                || !plan.staying().contains(identity.peerId())
                 || raft.members().stream()
                         .filter(other -> other != in && wanted(other, plan).contains(peer))
                         .map(GroupMember::peers)
@@ -274,7 +275,9 @@ final class Members implements AutoCloseable {
 
     /**
      * The nodes that are to be in a group. The catalog keeps one that leaves until no other group
-     * has it: it must know that it is to give up what it leads.
+     * has it: it must know that it is to give up what it leads. Only another node can tell when
+     * that is, because a group need not send a node the entry that removes it. So a leader that
+     * leaves hands the catalog over first.
      */
     private List<String> staying(GroupMember member, Plan plan) {
         List<String> staying = new ArrayList<>(plan.staying());
@@ -282,7 +285,7 @@ final class Members implements AutoCloseable {
             plan.nodes().stream()
                     .filter(KnownNode::leaving)
                     .map(PeerIds::of)
-                    .filter(peer -> !hasLeftOthers(peer))
+                    .filter(peer -> !peer.equals(identity.peerId()) && !hasLeftOthers(peer))
                     .forEach(staying::add);
         }
         return staying;

@@ -23,10 +23,9 @@ import java.util.stream.Collectors;
  */
 final class Successors {
     private static final Logger LOG = LoggerFactory.getLogger(Successors.class);
-    private static final long ANSWER_MILLIS = 200;
 
     /** Enough to connect and ask over a slow link. */
-    private static final long SURVEY_MILLIS = 800;
+    private static final long ANSWER_MILLIS = 800;
 
     // The last word of an answer; older versions send neither, and ignore both.
     private static final String CONNECTED = "connected";
@@ -83,10 +82,7 @@ final class Successors {
      */
     boolean fit(String node, GroupMember member) {
         List<String> words =
-                words(
-                        node,
-                        others.ask(OtherNodes.WHICH_LEADS, ANSWER_MILLIS).get(node),
-                        ANSWER_MILLIS);
+                words(node, others.ask(OtherNodes.WHICH_LEADS, ANSWER_MILLIS).get(node));
         return words.equals(List.of(""))
                 || (words.contains(Integer.toString(member.group()))
                         && !(words.contains(PARTIAL) && hearsAllLeaders()));
@@ -95,18 +91,17 @@ final class Successors {
     /** The other nodes that hear a leader in every group. Blocks for up to a second. */
     List<String> connected() {
         Map<String, CompletableFuture<String>> answers =
-                others.ask(OtherNodes.WHICH_LEADS, SURVEY_MILLIS);
+                others.ask(OtherNodes.WHICH_LEADS, ANSWER_MILLIS);
         return answers.keySet().stream()
-                .filter(node -> words(node, answers.get(node), SURVEY_MILLIS).contains(CONNECTED))
+                .filter(node -> words(node, answers.get(node)).contains(CONNECTED))
                 .toList();
     }
 
     /** Empty if the node does not answer. */
-    private static List<String> words(
-            String node, @Nullable CompletableFuture<String> answer, long millis) {
+    private static List<String> words(String node, @Nullable CompletableFuture<String> answer) {
         try {
             if (answer != null) {
-                return List.of(answer.get(millis, TimeUnit.MILLISECONDS).split(" ", -1));
+                return List.of(answer.get(ANSWER_MILLIS, TimeUnit.MILLISECONDS).split(" ", -1));
             }
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("{} does not say which groups it can lead", node, e);

@@ -73,6 +73,29 @@ class PartialPartitionFaultIT {
         }
     }
 
+    /** The leaving node never hears that the other group is done with it. */
+    @Test
+    void theOnlyVoterLeavesOverASlowLink() throws SQLException {
+        try (Testbed bed = new Testbed(clusters, 1, Equipment.NONE)) {
+            bed.start();
+            NodeProcess first = bed.cluster().nodes().get(0);
+            Sql.execute(bed.url(), "CREATE SEQUENCE orders");
+            NodeProcess second = bed.startJoining(bed.vacancies().get(0));
+            bed.awaitWhole();
+            for (Link link :
+                    List.of(bed.network().link(first, second), bed.network().link(second, first))) {
+                link.requests().addDelay(Duration.ofMillis(160));
+                link.replies().addDelay(Duration.ofMillis(160));
+            }
+
+            Sql.execute(
+                    bed.url() + "?retryTimeout=40000", "ALTER CLUSTER REMOVE NODE " + first.id());
+
+            assertThat(first.awaitExit(Duration.ofSeconds(30))).isZero();
+            assertThat(Sql.next(bed.url(), "orders")).isEqualTo(1);
+        }
+    }
+
     private static void block(Link... links) {
         for (Link link : links) {
             link.requests().block();
