@@ -1,6 +1,7 @@
 package io.nextval.server.raft;
 
 import io.nextval.server.transport.ReceivedConfiguration;
+import io.nextval.server.transport.SpareVote;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -22,6 +23,7 @@ import java.util.UUID;
  *
  * <pre>
  *   current/raft-meta           term and vote
+ *   current/raft-meta.spare     the last whole version of it, see {@link SpareVote}
  *   current/raft-meta.conf      the configuration: the members, and the entry that named them
  *   current/log_0-99            a closed segment, see {@link StoredLog}
  *   current/log_inprogress_100  the open segment
@@ -134,6 +136,7 @@ final class GroupFolder {
         if (snapshot != null) {
             install(snapshot.getFile().getPath());
         }
+        SpareVote.recover(current);
         ReceivedConfiguration.recover(current, snapshot == null ? -1 : snapshot.getIndex());
         log.repair();
     }

@@ -10,9 +10,11 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.SnapshotWriter;
 import io.nextval.server.transport.PeerRpcType;
+import io.nextval.server.transport.ReceivedConfiguration;
 
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -124,6 +126,9 @@ final class GroupStateMachine extends BaseStateMachine {
 
     /** After so many entries the state is saved, whether or not Ratis asks. */
     private volatile long saveAfterEntries = ENTRIES_UNSAVED_MAX;
+
+    /** The log has a configuration that no file has, so no snapshot may replace the log. */
+    private volatile boolean configurationUnsaved;
 
     /** No state is saved unasked before this time. */
     private long startedNanos = System.nanoTime();
@@ -362,6 +367,7 @@ final class GroupStateMachine extends BaseStateMachine {
     private void saveIfPossible(boolean asked) {
         TermIndex at = getLastAppliedTermIndex();
         if (at != null
+                && !configurationUnsaved
                 && (asked || System.nanoTime() - restUntil >= 0)
                 && at.getIndex() > snapshotIndex.get()
                 && System.nanoTime() - saveNotBefore >= 0
@@ -432,6 +438,19 @@ final class GroupStateMachine extends BaseStateMachine {
         member.meters().leaderChanged();
         if (!leader.equals(in.getPeerId())) {
             member.ledByOther();
+        }
+    }
+
+    /** On the apply thread, right after Ratis has tried to write the configuration to its file. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        try {
+            if (!ReceivedConfiguration.isSaved(snapshots.logDirectory(), index)) {
+                throw new IOException("the file of its members was not saved");
+            }
+        } catch (IOException e) {
+            configurationUnsaved = true;
+            notifyLogFailed(e, null);
         }
     }
 

@@ -62,7 +62,12 @@ final class InitialPeers {
 
     private static void write(Path file, LogEntryProto entry) throws IOException {
         try (AtomicFileOutputStream out = new AtomicFileOutputStream(file.toFile())) {
-            entry.writeTo(out);
+            try {
+                entry.writeTo(out);
+            } catch (IOException e) {
+                out.abort(); // or closing would put an empty file in place
+                throw e;
+            }
         }
     }
 }

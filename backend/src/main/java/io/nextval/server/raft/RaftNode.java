@@ -31,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -285,7 +286,7 @@ public final class RaftNode implements AutoCloseable {
             remove(member);
             // The close begins a snapshot, whose files the next opening would delete or misread.
             saver().submit(() -> {}).get();
-            add(member, before.getGroup(), false);
+            add(member, groupOf(before), false);
         } catch (IOException | ExecutionException | RuntimeException e) {
             if (!closed && !Thread.currentThread().isInterrupted()) {
                 fatal.accept(
@@ -296,6 +297,17 @@ public final class RaftNode implements AutoCloseable {
                                 e));
             }
         }
+    }
+
+    /** Ratis' own answer has a peer twice while its role changes, which Ratis then refuses. */
+    private static RaftGroup groupOf(RaftServer.Division division) {
+        Map<RaftPeerId, RaftPeer> peers = new LinkedHashMap<>();
+        for (RaftPeerRole role : List.of(RaftPeerRole.LISTENER, RaftPeerRole.FOLLOWER)) {
+            division.getRaftConf()
+                    .getAllPeers(role)
+                    .forEach(peer -> peers.putIfAbsent(peer.getId(), peer));
+        }
+        return RaftGroup.valueOf(division.getMemberId().getGroupId(), peers.values());
     }
 
     private void remove(GroupMember member) throws IOException {

@@ -2,6 +2,7 @@ package io.nextval.server.raft;
 
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SnapshotWriter;
+import io.nextval.server.transport.SpareVote;
 
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -59,6 +60,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         log = storage.getStorageDir().getCurrentDir().toPath();
         Path group = storage.getStorageDir().getRoot().toPath();
         Files.createDirectories(installed);
+        SpareVote.renew(log);
         // Ratis creates a group without any fsync of a directory, and a killed process may have
         // left names in the page cache only. The group acknowledges nothing before this point.
         Fsync.of(log);

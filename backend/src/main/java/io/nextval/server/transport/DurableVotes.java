@@ -7,6 +7,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -50,6 +51,16 @@ final class DurableVotes {
     private static void forceDirectory(RaftServer.Division member, DiskWatch disk)
             throws IOException {
         Path directory = member.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        try {
+            synchronized (member) {
+                SpareVote.renew(directory);
+            }
+        } catch (ClosedChannelException interrupted) {
+            throw interrupted;
+        } catch (IOException e) {
+            disk.writeFailed(directory, e);
+            throw e;
+        }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             try {
                 channel.force(true);

@@ -2,6 +2,7 @@ package io.nextval.server.transport;
 
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AtomicFileOutputStream;
@@ -27,7 +28,18 @@ import java.nio.file.StandardOpenOption;
  * {@code current/received-INDEX.conf}. The copy counts only if the snapshot of that index does.
  */
 public final class ReceivedConfiguration {
+    private static final String SAVED = "raft-meta.conf";
+
     private ReceivedConfiguration() {}
+
+    /**
+     * Whether the configuration of this log entry, or a later one, is in the group's file. Ratis
+     * only logs it if it cannot write that file, and may leave it empty.
+     */
+    public static boolean isSaved(Path current, long index) throws IOException {
+        Path saved = current.resolve(SAVED);
+        return Files.exists(saved) && Files.size(saved) > 0 && index(saved) >= index;
+    }
 
     /** Hands a chunk of a snapshot to Ratis. Blocks. */
     static InstallSnapshotReplyProto install(
@@ -45,8 +57,12 @@ public final class ReceivedConfiguration {
         }
         fsync(current);
         InstallSnapshotReplyProto reply = server.installSnapshot(request);
-        fsync(current); // Ratis has renamed raft-meta.conf into place
-        Files.delete(copy);
+        if (reply.getResult() == InstallSnapshotResult.SUCCESS
+                && !isSaved(current, request.getLastRaftConfigurationLogEntryProto().getIndex())) {
+            Files.move(copy, current.resolve(SAVED), StandardCopyOption.ATOMIC_MOVE);
+        }
+        fsync(current); // raft-meta.conf was renamed into place
+        Files.deleteIfExists(copy);
         return reply;
     }
 
@@ -58,8 +74,8 @@ public final class ReceivedConfiguration {
      */
     public static void recover(Path current, long snapshotIndex) throws IOException {
         Path copy = copy(current, snapshotIndex);
-        Path saved = current.resolve("raft-meta.conf");
-        if (Files.exists(copy) && (!Files.exists(saved) || index(saved) < index(copy))) {
+        Path saved = current.resolve(SAVED);
+        if (Files.exists(copy) && !isSaved(current, index(copy))) {
             Files.move(copy, saved, StandardCopyOption.ATOMIC_MOVE);
         }
         try (DirectoryStream<Path> others = Files.newDirectoryStream(current, "received-*")) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -146,6 +147,33 @@ class DiskFaultIT {
                 await().atMost(PATIENCE).until(() -> Health.of(sick).status() == 200);
             }
         }
+    }
+
+    /** Ratis renames its file of term and vote into place even if it could not write it. */
+    @Test
+    void nodesWhoseDisksFillUpDuringAnElectionStartAgain() throws Exception {
+        TestCluster cluster = start(3);
+        cluster.awaitLeadersWhereTheyBelong();
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
+        NodeProcess leader = cluster.leaderOf(0);
+        List<NodeProcess> full = others(cluster, leader);
+
+        full.forEach(node -> machine(node).disk(Disk.FULL));
+        leader.kill();
+        await("an empty file of term and vote")
+                .atMost(PATIENCE)
+                .until(() -> full.stream().anyMatch(DiskFaultIT::lostAVote));
+        full.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
+        full.forEach(node -> machine(node).disk(Disk.HEALTHY));
+        cluster.restartAll();
+
+        assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
+    }
+
+    private static boolean lostAVote(NodeProcess node) {
+        File[] groups = node.address().data().resolve("raft").toFile().listFiles(File::isDirectory);
+        return Stream.of(groups)
+                .anyMatch(group -> new File(group, "current/raft-meta").length() == 0);
     }
 
     @Test
