@@ -8,6 +8,7 @@ import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.StateLimits;
+import io.nextval.sql.KeyText;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
@@ -26,7 +27,6 @@ import io.nextval.wire.program.RowSource;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -40,8 +40,6 @@ import java.util.Map;
  * the leader; others go there by the program's slot.
  */
 final class KeyNumbers {
-    private static final String NULL_KEY = "22004";
-    private static final String WRONG_KEY = "42883";
     private static final String BAD_KEY = "22023";
 
     private final ClusterView view;
@@ -74,6 +72,13 @@ final class KeyNumbers {
             throws SqlException {
         String[] types = new String[select.parameterCount()];
         Arrays.fill(types, "text");
+        for (Expression key = number.key();
+                key instanceof Expression.Cast cast;
+                key = cast.operand()) {
+            if (cast.operand() instanceof Expression.Parameter parameter) {
+                types[parameter.index() - 1] = cast.typeName();
+            }
+        }
         List<Integer> wanted =
                 number.sequence() instanceof SequenceReference.Argument argument
                         ? List.of(argument.parameter())
@@ -131,7 +136,7 @@ final class KeyNumbers {
                             actor.superuser(),
                             schema,
                             name.name(),
-                            key(number.key(), request.parameters()),
+                            KeyText.of(number.key(), request.parameters(), 0),
                             isFull());
             return new Statements.Shown(
                     new Statements.Proposed(group, command, Wording.of(name, request.schema())),
@@ -161,31 +166,5 @@ final class KeyNumbers {
             texts.put(argument.parameter(), text);
         }
         return texts;
-    }
-
-    /** A key as a text; a whole number is the text of its digits. */
-    private static String key(Expression key, List<@Nullable Object> parameters)
-            throws SqlException {
-        Object value;
-        if (key instanceof Expression.Parameter parameter) {
-            if (parameter.index() > parameters.size()) {
-                throw wrong("07001", "no value for parameter " + parameter.index());
-            }
-            value = parameters.get(parameter.index() - 1);
-        } else {
-            value = ((Expression.Literal) key).value();
-        }
-        if (value instanceof String || value instanceof Long) {
-            return value.toString();
-        } else if (value instanceof BigDecimal number && number.stripTrailingZeros().scale() <= 0) {
-            return number.toBigInteger().toString();
-        }
-        throw value == null
-                ? wrong(NULL_KEY, "the key of number_for must not be null")
-                : wrong(WRONG_KEY, "the key of number_for must be a text or an integer");
-    }
-
-    private static SqlException wrong(String sqlState, String message) {
-        return new SqlException(sqlState, message, "", "", 0);
     }
 }

@@ -21,7 +21,8 @@ record Prepared(@Nullable SqlText text, int[] types) {
         for (int i = 0; i < text.parameters().size(); i++) {
             int parameter = text.parameters().get(i) - 1;
             if (types[parameter] == 0 && i < program.program().parameterTypes().size()) {
-                types[parameter] = ValueType.of(program.program().parameterTypes().get(i)).oid();
+                types[parameter] =
+                        ValueType.ofParameter(program.program().parameterTypes().get(i)).oid();
             }
         }
         for (int i = 0; i < types.length; i++) {

@@ -2,6 +2,8 @@ package io.nextval.server.postgres;
 
 import io.netty.buffer.ByteBuf;
 import io.nextval.jdbc.values.Casts;
+import io.nextval.sql.KeyText;
+import io.nextval.sql.SqlException;
 import io.nextval.wire.ValueText;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.UUID;
 
 /**
  * The types of results, and those that clients may give parameters in, with PostgreSQL's oids and
@@ -31,6 +34,7 @@ enum ValueType {
     NUMERIC(1700, -1),
 
     // only of parameters
+    BYTEA(17, -1),
     NAME(19, 64),
     OID(26, 4),
     FLOAT4(700, 4),
@@ -38,7 +42,8 @@ enum ValueType {
     BPCHAR(1042, -1),
     VARCHAR(1043, -1),
     TIMESTAMP(1114, 8),
-    REGCLASS(2205, 4);
+    REGCLASS(2205, 4),
+    UUID(2950, 16);
 
     /** 2000-01-01, from which PostgreSQL counts microseconds. */
     private static final long EPOCH_SECONDS = 946_684_800;
@@ -64,6 +69,15 @@ enum ValueType {
             case "timestamptz" -> TIMESTAMPTZ;
             case "bool" -> BOOL;
             default -> TEXT;
+        };
+    }
+
+    /** The type of a parameter by the driver's name of it; a key may also be a UUID or bytes. */
+    static ValueType ofParameter(String typeName) {
+        return switch (typeName) {
+            case "uuid" -> UUID;
+            case "bytea" -> BYTEA;
+            default -> of(typeName);
         };
     }
 
@@ -138,6 +152,9 @@ enum ValueType {
         if (!binary) {
             String text = FrontendReader.utf8(bytes);
             ValueType type = of(oid);
+            if (type == UUID || type == BYTEA) {
+                return keyText(text, type);
+            }
             Object value = type == null ? text : Casts.to(text, type.plainName(), zone);
             return value == null ? text : value;
         }
@@ -153,6 +170,8 @@ enum ValueType {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return switch (type) {
             case BOOL -> bytes[0] != 0;
+            case BYTEA -> KeyText.bytea(bytes);
+            case UUID -> new java.util.UUID(in.getLong(), in.getLong()).toString();
             case INT2 -> (long) in.getShort();
             case INT4 -> (long) in.getInt();
             case INT8 -> in.getLong();
@@ -169,6 +188,15 @@ enum ValueType {
                             .toInstant();
             case TEXT, NAME, UNKNOWN, BPCHAR, VARCHAR -> FrontendReader.utf8(bytes);
         };
+    }
+
+    /** The driver has neither type, so these values travel as their canonical text. */
+    private static String keyText(String text, ValueType type) throws SQLException {
+        try {
+            return type == UUID ? KeyText.uuid(text, 0) : KeyText.bytea(text, 0);
+        } catch (SqlException e) {
+            throw Refusals.of(e.sqlState(), String.valueOf(e.getMessage()), e.hint(), 0);
+        }
     }
 
     private static Instant instant(long micros) {

@@ -41,6 +41,15 @@ final class PostgresNode implements AutoCloseable {
         return Objects.requireNonNull(node.postgresAddress()).port();
     }
 
+    /** The URL for Nextval's own driver. */
+    String nativeUrl() {
+        return "jdbc:nextval://" + node.clientAddress() + "/";
+    }
+
+    String httpUrl() {
+        return "http://" + node.httpAddress();
+    }
+
     /** By PostgreSQL's own driver. */
     Connection connect(String user, String password, String options) throws SQLException {
         Properties properties = new Properties();

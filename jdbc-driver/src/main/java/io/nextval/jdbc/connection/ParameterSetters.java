@@ -84,6 +84,11 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     }
 
     @Override
+    public void setBytes(int index, byte @Nullable [] value) throws SQLException {
+        setObject(index, value);
+    }
+
+    @Override
     public void setBigDecimal(int index, @Nullable BigDecimal value) throws SQLException {
         setObject(index, value);
     }
@@ -244,11 +249,6 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     @Override
     public void setBlob(int index, Blob value) throws SQLException {
         throw Errors.unsupported("PreparedStatement.setBlob");
-    }
-
-    @Override
-    public void setBytes(int index, byte[] value) throws SQLException {
-        throw Errors.unsupported("PreparedStatement.setBytes");
     }
 
     @Override

@@ -356,6 +356,18 @@ abstract class StatementBase extends StatementSettings {
         connection.warn(notices);
     }
 
+    /** Keeps the warnings of every key of a batch: the caller must learn of each void number. */
+    final void warnOfKey(List<Notice> notices) {
+        if (notices.isEmpty()) {
+            return;
+        }
+        if (warnings == null) {
+            warnings = new Warnings();
+        }
+        warnings.addAll(notices);
+        connection.warn(notices);
+    }
+
     final long timeoutNanos() {
         long own = ownTimeoutNanos();
         return own == 0 ? connection.timeoutNanos() : Math.min(own, connection.timeoutNanos());

@@ -22,6 +22,8 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Calendar;
+import java.util.HexFormat;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -29,7 +31,10 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Parameters {
     private Parameters() {}
 
-    /** A Long, String, Boolean, BigDecimal, Double or Instant. */
+    /**
+     * A Long, String, Boolean, BigDecimal, Double or Instant. A UUID and bytes, which serve as
+     * idempotency keys, become the text that PostgreSQL prints for them.
+     */
     public static Object of(Object value, ZoneId zone) throws SQLException {
         if (value instanceof Long
                 || value instanceof String
@@ -56,8 +61,11 @@ public final class Parameters {
                 && (number instanceof AtomicLong || number instanceof AtomicInteger)) {
             return number.longValue();
         }
-        if (value instanceof Character letter) {
-            return letter.toString();
+        if (value instanceof Character || value instanceof UUID) {
+            return value.toString();
+        }
+        if (value instanceof byte[] bytes) {
+            return text(bytes);
         }
         return time(value, zone);
     }
@@ -98,8 +106,19 @@ public final class Parameters {
             case Types.DATE, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE ->
                     Casts.to(plain, "timestamptz", zone);
             case Types.OTHER, Types.JAVA_OBJECT -> plain;
+            case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY -> {
+                if (value instanceof byte[] || value instanceof UUID) {
+                    yield plain;
+                }
+                throw Errors.unsupported("a parameter of SQL type " + type);
+            }
             default -> throw Errors.unsupported("a parameter of SQL type " + type);
         };
+    }
+
+    /** Returns bytes in PostgreSQL's hex format, such as {@code \x0a1b}. */
+    public static String text(byte[] bytes) {
+        return "\\x" + HexFormat.of().formatHex(bytes);
     }
 
     private static Object number(Object plain) {

@@ -12,6 +12,7 @@ public final class Warnings {
     private static final int COUNT_MAX = 100;
 
     private @Nullable SQLWarning first;
+    private @Nullable SQLWarning last;
     private int count;
 
     public synchronized @Nullable SQLWarning first() {
@@ -20,22 +21,26 @@ public final class Warnings {
 
     public synchronized void clear() {
         first = null;
+        last = null;
         count = 0;
     }
 
     /** Adds one warning for each notice; beyond the limit they are dropped. */
     public synchronized void add(List<Notice> notices) {
+        addAll(notices.subList(0, Math.min(notices.size(), Math.max(0, COUNT_MAX - count))));
+    }
+
+    /** Adds one warning for each notice, whatever the limit; the caller bounds their number. */
+    public synchronized void addAll(List<Notice> notices) {
         for (Notice notice : notices) {
-            if (count == COUNT_MAX) {
-                return;
-            }
             count++;
             SQLWarning warning = new SQLWarning(notice.message(), notice.sqlState());
-            if (first == null) {
+            if (last == null) {
                 first = warning;
             } else {
-                first.setNextWarning(warning);
+                last.setNextWarning(warning);
             }
+            last = warning;
         }
     }
 

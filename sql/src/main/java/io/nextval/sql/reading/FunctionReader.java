@@ -29,7 +29,8 @@ final class FunctionReader {
             "function setval takes the name of a sequence, an integer and perhaps a boolean";
 
     private static final String NUMBER_FOR =
-            "function number_for takes the name of a sequence and a key, a text or an integer";
+            "function number_for takes the name of a sequence and a key: a text, an integer,"
+                    + " a UUID or bytes";
 
     /** A cast to one of these does not change what an argument means. */
     private static final Set<String> TRANSPARENT =
@@ -102,13 +103,8 @@ final class FunctionReader {
         String hint = "write number_for('name', 'key')";
         check(call.operandCount() == 2, NUMBER_FOR, hint, position);
         SequenceReference sequence = sequence(call.operand(0), NUMBER_FOR, hint);
-        Expression key = withoutCasts(call.operand(1));
-        boolean right =
-                key instanceof Expression.Parameter
-                        || (key instanceof Expression.Literal literal
-                                && (literal.value() instanceof String
-                                        || literal.value() instanceof Long));
-        if (key == null || !right) {
+        Expression key = new KeyReader(source, names, expressions).read(call.operand(1));
+        if (key == null) {
             throw wrong(NUMBER_FOR, hint, Positions.of(call.operand(1), source));
         }
         return new Expression.NumberFor(sequence, key);

@@ -27,7 +27,8 @@ public sealed interface Expression {
      * The number of a key: {@code number_for('s', 'key')}. It is the only column of its statement,
      * perhaps with a cast.
      *
-     * @param key a text or an integer: {@link Literal} or {@link Parameter}
+     * @param key a {@link Literal} or {@link Parameter} in any number of {@link Cast}s, which may
+     *     also be to {@code uuid} and {@code bytea}; see {@link io.nextval.sql.KeyText}
      */
     record NumberFor(SequenceReference sequence, Expression key) implements Expression {}
 
