@@ -2,6 +2,7 @@ package io.nextval.server.api;
 
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.http.HttpAnswer;
+import io.nextval.server.http.HttpCall;
 import io.nextval.server.http.Json;
 
 import org.jspecify.annotations.Nullable;
@@ -10,41 +11,47 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Draws numbers. Stateless. */
 final class Draw {
-    static final String KEY = "key";
     private static final String COUNT = "count";
 
     private Draw() {}
 
-    static HttpAnswer from(Connection connection, String name, Parameters parameters, boolean json)
-            throws SQLException {
-        parameters.allow(List.of(KEY, COUNT));
-        String key = parameters.text(KEY);
+    static HttpAnswer from(Connection connection, String name, HttpCall call) throws SQLException {
+        Parameters parameters = new Parameters(call.parameters());
+        parameters.allow(List.of(IdempotencyKey.PARAMETER, COUNT));
+        String key = IdempotencyKey.of(call, parameters);
         Long count = parameters.number(COUNT);
         if (key != null && count != null) {
             throw Parameters.invalid(
                     "a key has one number: leave out count, or ask with more keys");
-        } else if (key != null && key.isEmpty()) {
-            throw Parameters.invalid("key is empty: is the variable set?");
         } else if (count != null && (count < 1 || count > ServerLimits.HTTP_COUNT.value())) {
             throw Parameters.invalid("count is 1 to " + ServerLimits.HTTP_COUNT.value());
         }
-        List<Long> numbers =
-                key != null ? of(connection, name, key) : next(connection, name, count);
-        return json ? json(numbers, count == null) : text(numbers);
+        boolean json = Accept.json(call.header("accept"));
+        if (key != null) {
+            return of(connection, name, key, json);
+        }
+        List<Long> numbers = next(connection, name, count);
+        return json ? json(numbers, count == null, null) : text(numbers);
     }
 
-    private static List<Long> of(Connection connection, String name, String key)
+    private static HttpAnswer of(Connection connection, String name, String key, boolean json)
             throws SQLException {
         try (PreparedStatement draw = connection.prepareStatement("SELECT number_for(?, ?)")) {
             draw.setString(1, name);
             draw.setString(2, key);
-            return numbers(draw);
+            List<Long> number = numbers(draw);
+            SQLWarning warning = draw.getWarnings();
+            HttpAnswer answer = json ? json(number, true, warning) : text(number);
+            return warning == null
+                    ? answer
+                    : answer.with(WarningHeader.NAME, WarningHeader.of(warning));
         }
     }
 
@@ -76,7 +83,7 @@ final class Draw {
                 200, numbers.stream().map(String::valueOf).collect(Collectors.joining("\n")));
     }
 
-    private static HttpAnswer json(List<Long> numbers, boolean one) {
+    private static HttpAnswer json(List<Long> numbers, boolean one, @Nullable SQLWarning warning) {
         Json json = new Json();
         json.object(
                 () -> {
@@ -84,6 +91,9 @@ final class Draw {
                         json.field("value", numbers.get(0));
                     } else {
                         json.array("values", numbers, Json::item);
+                    }
+                    if (warning != null) {
+                        json.field("warning", String.valueOf(warning.getMessage()));
                     }
                 });
         return HttpAnswer.ok(HttpAnswer.JSON, json + "\n");

@@ -66,9 +66,9 @@ final class Failures {
         if (!call.method().equals("POST")) {
             return "ask again, that is safe";
         }
-        return call.parameters().containsKey(Draw.KEY)
+        return IdempotencyKey.isIn(call)
                 ? "ask again with this key: it gets the same number"
-                : "ask again, and a number may be lost; with a key, as in ?key=4711, none is";
+                : "ask again, and a number may be lost; with an Idempotency-Key header, none is";
     }
 
     private static int status(String sqlState) {

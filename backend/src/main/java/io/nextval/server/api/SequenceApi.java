@@ -108,14 +108,7 @@ public final class SequenceApi implements HttpApi, AutoCloseable {
                             connection -> Creation.of(connection, path.get(1), parameters));
             case 3 ->
                     path.get(2).equals("next")
-                            ? Map.of(
-                                    "POST",
-                                    connection ->
-                                            Draw.from(
-                                                    connection,
-                                                    path.get(1),
-                                                    parameters,
-                                                    Accept.json(call.header("accept"))))
+                            ? Map.of("POST", connection -> Draw.from(connection, path.get(1), call))
                             : Map.of();
             default -> Map.of();
         };

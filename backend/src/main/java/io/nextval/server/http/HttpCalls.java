@@ -4,21 +4,18 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.QueryStringDecoder;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Takes calls apart, and gives them to the API if {@link HttpDoor} lets them in. */
 final class HttpCalls {
     private static final String PREFIX = "/v1/";
-    private static final char UNREADABLE = '\uFFFD';
 
     private final HttpDoor door;
     private volatile @Nullable HttpApi api;
@@ -46,9 +43,9 @@ final class HttpCalls {
         List<String> path;
         Map<String, List<String>> parameters = new HashMap<>();
         try {
-            String uri = utf8(request.uri());
-            path = path(uri);
-            add(new QueryStringDecoder(uri, StandardCharsets.UTF_8), parameters);
+            String[] pathAndQuery = request.uri().substring(PREFIX.length()).split("\\?", 2);
+            path = path(pathAndQuery[0]);
+            UrlEncoding.addForm(pathAndQuery.length > 1 ? pathAndQuery[1] : "", parameters);
             if (!body.isEmpty()) {
                 if (!isForm(request)) {
                     return HttpAnswer.text(
@@ -57,7 +54,7 @@ final class HttpCalls {
                                             + " parameters behind a ? in the address")
                             .now();
                 }
-                add(new QueryStringDecoder(body, StandardCharsets.UTF_8, false), parameters);
+                UrlEncoding.addForm(body, parameters);
             }
         } catch (IllegalArgumentException e) {
             return HttpAnswer.text(
@@ -85,38 +82,7 @@ final class HttpCalls {
                 && HttpHeaderValues.APPLICATION_X_WWW_FORM_URLENCODED.contentEqualsIgnoreCase(type);
     }
 
-    /** Bytes beyond ASCII come one a character, if somebody has not encoded them. */
-    private static String utf8(String uri) {
-        return new String(uri.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
-    }
-
-    private static List<String> path(String uri) {
-        int end = uri.indexOf('?');
-        String whole = uri.substring(PREFIX.length(), end < 0 ? uri.length() : end);
-        List<String> parts = new ArrayList<>();
-        for (String part : whole.split("/", -1)) {
-            // A plus is a space in a form, and itself in a path.
-            String decoded = QueryStringDecoder.decodeComponent(part.replace("+", "%2B"));
-            parts.add(checked(decoded));
-        }
-        return parts;
-    }
-
-    private static void add(QueryStringDecoder from, Map<String, List<String>> parameters) {
-        from.parameters()
-                .forEach(
-                        (name, values) -> {
-                            List<String> all =
-                                    parameters.computeIfAbsent(name, n -> new ArrayList<>());
-                            values.forEach(value -> all.add(checked(value)));
-                        });
-    }
-
-    /** Other bytes than UTF-8 become one character: two keys of them would be the same. */
-    private static String checked(String text) {
-        if (text.indexOf(UNREADABLE) >= 0) {
-            throw new IllegalArgumentException("not UTF-8");
-        }
-        return text;
+    private static List<String> path(String encoded) {
+        return Stream.of(encoded.split("/", -1)).map(UrlEncoding::decode).toList();
     }
 }

@@ -24,7 +24,8 @@ final class RequestBody {
         bytes.writeBytes(ByteBufUtil.getBytes(part));
     }
 
+    /** The body with one character for each byte, as {@link UrlEncoding} takes it. */
     String text() {
-        return bytes.toString(StandardCharsets.UTF_8);
+        return bytes.toString(StandardCharsets.ISO_8859_1);
     }
 }

@@ -6,7 +6,8 @@ info:
     Numbers that are unique and in order, for scripts and machines that speak nothing but HTTP.
 
     `{sequence}` is a name as it is written in SQL, such as `builds`, `shop.builds` or `"Builds"`,
-    percent-encoded. Parameters stand behind a `?` or in a form, as `curl -d` sends it.
+    percent-encoded. Parameters go in the query string or in a form body, percent-encoded, as
+    `curl --data-urlencode "key=$COMMIT"` sends them.
     Whoever has to log in at the client port has to here too, with the same user and password.
   license:
     name: Apache-2.0
@@ -32,9 +33,15 @@ paths:
             What the number is for, such as a commit. The same key gets the same number, so a retry
             is safe; for 30 days, unless KEEP KEYS of the sequence says another time.
           schema: { type: string, minLength: 1 }
+        - name: Idempotency-Key
+          in: header
+          description: >
+            The same as `key`, in printable ASCII: a quoted string (RFC 8941) or the bare key. If
+            both are sent, they must be equal.
+          schema: { type: string, minLength: 1, pattern: "^[ -~]+$" }
         - name: count
           in: query
-          description: How many; all or none. Not together with `key`.
+          description: How many; all or none. Not together with a key.
           schema: { type: integer, minimum: 1, maximum: 10000 }
       requestBody:
         content:
@@ -48,7 +55,13 @@ paths:
                 count: { type: integer, minimum: 1, maximum: 10000 }
       responses:
         "200":
-          description: The number, or a line for each. As JSON for who wants that more.
+          description: The number, or a line for each. As JSON if the Accept header prefers it.
+          headers:
+            Nextval-Warning:
+              description: >
+                Present if the key's number is void. A Display String (RFC 9651) with the
+                parameter `sqlstate`.
+              schema: { type: string }
           content:
             text/plain:
               schema: { type: string, pattern: "^(-?[0-9]+\n)+$" }
@@ -60,6 +73,9 @@ paths:
                     additionalProperties: false
                     properties:
                       value: { $ref: "#/components/schemas/number" }
+                      warning:
+                        type: string
+                        description: Present if the key's number is void.
                   - type: object
                     description: If there is a count.
                     required: [values]

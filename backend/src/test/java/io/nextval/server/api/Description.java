@@ -61,6 +61,7 @@ final class Description {
         return at(all, "paths", path, method)
                 .path("parameters")
                 .valueStream()
+                .filter(parameter -> parameter.get("in").asString().equals("query"))
                 .map(parameter -> parameter.get("name").asString())
                 .toList();
     }

@@ -33,7 +33,9 @@ final class DocumentedHttpIT {
             Path.of(System.getProperty("basedir", ".")).resolve("../docs/http.md");
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final String HOST = "http://host:7652";
-    private static final String COMMIT = "da39a3ee5e6b4b0d3255bfef95601890afd80709";
+
+    /** A key that survives only if the example encodes it. */
+    private static final String COMMIT = "1.4.0+77 job#1&x";
 
     @TempDir Path folder;
     private String node = "";
@@ -97,6 +99,8 @@ final class DocumentedHttpIT {
             List<String> commands = block("Numbers over HTTP", "sh").lines().toList();
             assertThat(run("bash", "-ec", commands.get(0))).contains("\"public.builds\"");
             assertThat(run("bash", "-ec", commands.get(1))).isEqualTo("1\n");
+
+            assertThat(run("bash", "-ec", block("Idempotency keys", "sh"))).isEqualTo("1\n");
 
             List<Map<String, String>> steps = new Yaml().load(block("GitHub Actions", "yaml"));
             run("bash", "-ec", steps.get(0).get("run"));

@@ -65,7 +65,7 @@ final class LostMajorityIT {
                 assertThat(answer.statusCode()).as(answer.body()).isIn(503, 504);
                 tooMany += answer.body().contains("too many calls") ? 1 : 0;
                 if (answer.statusCode() == 504) {
-                    assertThat(answer.body()).contains("outcome unknown", "?key=4711");
+                    assertThat(answer.body()).contains("outcome unknown", "Idempotency-Key");
                     unknown++;
                 }
             }
