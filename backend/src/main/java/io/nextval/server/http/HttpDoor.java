@@ -29,10 +29,11 @@ import java.util.function.Function;
  * Says who may see what the HTTP port shows beyond health, and who may call. On the port's event
  * loop.
  *
- * <p>Bound to loopback it shows all to everybody on the machine. A page of somebody else in a
- * browser there may send requests too, and could read the answers if it had the port's origin: by a
- * name of its own that it lets point here. So the request must call this port by an address or as
- * localhost. Bound beyond loopback, the port wants what the client port wants, over TLS.
+ * <p>Bound to loopback it shows all to every request on the machine that sends no password. A page
+ * of somebody else in a browser there may send requests too, and could read the answers if it had
+ * the port's origin: by a name of its own that it lets point here. So the request must call this
+ * port by an address or as localhost. Bound beyond loopback, the port wants what the client port
+ * wants, over TLS.
  *
  * <p>Calls may change something, so they want what the client port wants on loopback too. And that
  * page need not read an answer to do harm: none but the port's own may send them.
@@ -69,9 +70,17 @@ final class HttpDoor implements AutoCloseable {
         if (refusal != null) {
             return refusal.now();
         }
-        return loopback || authenticator.auth() == Auth.TRUST
-                ? inside.apply(SessionUser.nobody(""))
-                : logIn(channel, request, inside);
+        boolean open = loopback || authenticator.auth() == Auth.TRUST;
+        if (!request.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
+            return open ? inside.apply(SessionUser.nobody("")) : logIn(channel, request, inside);
+        }
+        // A password that is sent is checked, also where none is required. A right one does not
+        // replace a client certificate.
+        boolean certificate = !open && authenticator.auth() == Auth.CERT;
+        return byPassword(
+                ClientAddresses.connection(channel),
+                request.headers(),
+                certificate ? user -> logIn(channel, request, inside) : inside);
     }
 
     /** The same for a call. */
@@ -171,7 +180,7 @@ final class HttpDoor implements AutoCloseable {
             Function<SessionUser, CompletableFuture<HttpAnswer>> inside) {
         boolean script = headers.contains(FROM_SCRIPT);
         Credentials given = Credentials.read(headers.get(HttpHeaderNames.AUTHORIZATION));
-        if (given == null) {
+        if (given == null || headers.getAll(HttpHeaderNames.AUTHORIZATION).size() > 1) {
             return challenge("this port wants a user and a password", script).now();
         }
         SessionUser remembered = passwords.remembered(given.user(), given.password());

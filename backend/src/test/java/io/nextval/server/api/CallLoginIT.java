@@ -90,4 +90,18 @@ final class CallLoginIT {
             assertThat(curl(node, "http", "POST", "/s/next")).endsWith("403");
         }
     }
+
+    @Test
+    void aCertificateDoesNotExcuseAWrongPasswordForMetrics() throws Exception {
+        try (Node node = start(Auth.CERT, "0.0.0.0")) {
+            Issued boss = authority.issue("boss", "");
+            String cert = "-E" + boss.cert();
+            String key = boss.key().toString();
+            String metrics = "/../../metrics"; // curl resolves the dots
+            assertThat(curl(node, "https", "GET", metrics, cert, "--key", key)).endsWith("200");
+            assertThat(curl(node, "https", "GET", metrics, cert, "--key", key, "-u", "boss:wrong"))
+                    .endsWith("401");
+            assertThat(curl(node, "https", "GET", metrics, "-u", "boss:sesame")).endsWith("403");
+        }
+    }
 }

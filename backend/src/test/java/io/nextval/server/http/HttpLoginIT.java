@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,12 +39,13 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Who may see what at an HTTP port that other machines reach: one bound to all addresses. */
+/** Who may see what at the HTTP port, on loopback and when other machines reach it. */
 @Timeout(180)
 final class HttpLoginIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
@@ -81,6 +84,10 @@ final class HttpLoginIT {
     }
 
     private Node start(Auth auth, boolean insecure, TlsConfig files) throws Exception {
+        return start(auth, insecure, files, "0.0.0.0");
+    }
+
+    private Node start(Auth auth, boolean insecure, TlsConfig files, String host) throws Exception {
         Path password = Files.writeString(folder.resolve("password"), "open sesame\n");
         NodeConfig config =
                 new NodeConfig(
@@ -89,7 +96,7 @@ final class HttpLoginIT {
                                 ANY,
                                 null,
                                 ANY,
-                                new HostPort("0.0.0.0", 0),
+                                new HostPort(host, 0),
                                 Map.of())
                         .with(new SecurityConfig(auth, "boss", password, insecure, files));
         Node node = Node.start(config);
@@ -179,5 +186,48 @@ final class HttpLoginIT {
     void showsAllToEverybodyIfThatIsMeant() throws Exception {
         start(Auth.TRUST, true, TlsConfig.OFF);
         assertThat(get("http", "/api/cluster").statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Auth.class,
+            names = {"SCRAM", "TRUST"})
+    void loopbackNeedsNoLoginButAcceptsNoWrongPassword(Auth auth) throws Exception {
+        Node node = start(auth, false, TlsConfig.OFF, "127.0.0.1");
+        try (Connection boss =
+                        DriverManager.getConnection(
+                                "jdbc:nextval://" + node.clientAddress() + "/",
+                                "boss",
+                                "open sesame");
+                Statement statement = boss.createStatement()) {
+            statement.execute("CREATE USER anna PASSWORD 'right'");
+        }
+        for (String path : List.of("/metrics", "/api/cluster", "/")) {
+            assertThat(get("http", path).statusCode()).as(path).isEqualTo(200);
+            assertThat(get("http", path, "Authorization", basic("anna:wrong")).statusCode())
+                    .as(path)
+                    .isEqualTo(401);
+            assertThat(get("http", path, "Authorization", basic("anna:right")).statusCode())
+                    .as(path)
+                    .isEqualTo(200);
+        }
+        for (String header :
+                List.of(basic("stranger:right"), basic(":right"), "Basic !", "Bearer token")) {
+            assertThat(get("http", "/metrics", "Authorization", header).statusCode())
+                    .as(header)
+                    .isEqualTo(401);
+        }
+        assertThat(
+                        get(
+                                        "http",
+                                        "/metrics",
+                                        "Authorization",
+                                        basic("anna:right"),
+                                        "Authorization",
+                                        basic("anna:wrong"))
+                                .statusCode())
+                .isEqualTo(401);
+        assertThat(get("http", "/api/cluster", "Authorization", basic("anna:right")).body())
+                .contains("\"user\":\"anna\"");
     }
 }
