@@ -22,8 +22,11 @@ final class ManifestTest {
     private static final String DOMAIN = ".nextval-nodes.default.svc.cluster.local";
 
     private static Manifest spec(String kind, String name) throws IOException {
-        for (Object each :
-                new Yaml().loadAll(Files.readString(Pod.DOCKER.resolve("kubernetes.yaml")))) {
+        return spec("kubernetes.yaml", kind, name);
+    }
+
+    static Manifest spec(String file, String kind, String name) throws IOException {
+        for (Object each : new Yaml().loadAll(Files.readString(Pod.DOCKER.resolve(file)))) {
             Manifest object = new Manifest(each);
             if (object.text("kind").equals(kind) && object.text("metadata.name").equals(name)) {
                 return object.at("spec");
@@ -92,5 +95,27 @@ final class ManifestTest {
         String volume = set.text("volumeClaimTemplates.0.metadata.name");
         Manifest mount = set.at("template").at(Manifest.CONTAINER).named("volumeMounts", volume);
         assertThat(config(set, "nextval-0").data()).startsWithRaw(Path.of(mount.text("mountPath")));
+    }
+
+    @Test
+    void theBackupJobIsNoNodeAndKeepsItsDumps() throws IOException {
+        Manifest node = spec("StatefulSet", "nextval").at("template");
+        Manifest cron = spec("kubernetes-backup.yaml", "CronJob", "nextval-backup");
+        Manifest job = cron.at("jobTemplate.spec.template");
+        Manifest container = job.at(Manifest.CONTAINER);
+        Manifest secret = job.named("spec.volumes", "secret").at("secret");
+        String claim = job.named("spec.volumes", "dumps").text("persistentVolumeClaim.claimName");
+
+        assertThat(cron.text("concurrencyPolicy")).isEqualTo("Forbid");
+        assertThat(job.text("metadata.labels.app")).isNotEqualTo(node.text("metadata.labels.app"));
+        assertThat(container.text("image")).isEqualTo(node.at(Manifest.CONTAINER).text("image"));
+        assertThat(container.text("command.1"))
+                .isEqualTo(container.named("volumeMounts", "dumps").text("mountPath"));
+        assertThat(spec("kubernetes-backup.yaml", "PersistentVolumeClaim", claim).has("resources"))
+                .isTrue();
+        assertThat(secret.text("secretName"))
+                .isEqualTo(node.named("spec.volumes", "secret").text("secret.secretName"));
+        assertThat(secret.list("items").stream().map(item -> item.text("key")))
+                .containsExactly("password", "ca.crt");
     }
 }

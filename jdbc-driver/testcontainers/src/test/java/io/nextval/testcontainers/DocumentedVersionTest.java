@@ -31,6 +31,7 @@ class DocumentedVersionTest {
         assertNamesThisVersion("docs/testing.md");
         assertNamesThisVersion("backend/docker/compose.yaml");
         assertNamesThisVersion("backend/docker/kubernetes.yaml");
+        assertNamesThisVersion("backend/docker/kubernetes-backup.yaml");
         assertNamesThisVersion("backend/docker/Dockerfile");
     }
 
