@@ -60,7 +60,7 @@ final class CallFinder {
             return name == null ? index + 1 : Math.max(index + 1, name.next());
         }
         calls.add(call);
-        return call.kind() == SequenceCall.Kind.SET ? call.arguments() : call.last() + 1;
+        return call.arguments() > 0 ? call.arguments() : call.last() + 1;
     }
 
     /** {@code NEXT VALUE FOR s}, {@code PREVIOUS VALUE FOR s}, {@code NEXTVAL FOR s} … */
@@ -173,6 +173,9 @@ final class CallFinder {
             return null;
         }
         String word = sql.identifier(index);
+        if (word.equals("number_for")) {
+            return numberFor(first, index + 1);
+        }
         if (!isOne(word, "nextval", "currval", "lastval", "setval")) {
             return null;
         }
@@ -203,6 +206,19 @@ final class CallFinder {
         int last = Math.min(close, sql.size() - 1);
         int arguments = !set ? 0 : comma > 0 ? comma + 1 : last + 1; // of a piece there may be none
         return name == null ? null : new SequenceCall(kind, first, last, name, false, arguments);
+    }
+
+    /**
+     * {@code number_for('s', key)}. No database has this function built in, so with any other name
+     * than a listed one it is taken for a function of the application's own.
+     */
+    private @Nullable SequenceCall numberFor(int first, int open) throws SQLException {
+        int close = sql.closing(open);
+        int comma = close == sql.size() ? -1 : sql.find(open + 1, close, ",");
+        Named name = comma < 0 ? Named.LOCAL : NameExpression.read(sql, open + 1, comma, names);
+        return name.sequence() == null && name.parameter() == 0
+                ? null
+                : new SequenceCall(SequenceCall.Kind.KEY, first, close, name, false, comma + 1);
     }
 
     /** H2's {@code nextval('SHOP', 'ITEMS')}. */

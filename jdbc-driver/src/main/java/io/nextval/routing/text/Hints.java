@@ -14,6 +14,9 @@ public final class Hints {
             if (c == 'v' && isValue(sql, i)) {
                 return true;
             }
+            if (c == 'b' && isWord(sql, i - 3, "number_for")) {
+                return true;
+            }
             if (c == 'q' && isWord(sql, i - 2, "sequence")) {
                 return true;
             }

@@ -102,8 +102,7 @@ public final class Router {
         if (ours.size() == calls.size()) {
             String standalone = Standalone.read(sql.forCluster(), ours);
             if (standalone != null) {
-                boolean draws =
-                        ours.stream().anyMatch(call -> call.kind() != SequenceCall.Kind.CURRENT);
+                boolean draws = ours.stream().anyMatch(Router::changesLastValue);
                 return new Route.ToCluster(standalone, draws);
             }
             Route set = set(sql, ours);
@@ -112,6 +111,10 @@ public final class Router {
             }
         }
         return numbered(sql, calls);
+    }
+
+    private static boolean changesLastValue(SequenceCall call) {
+        return call.kind() == SequenceCall.Kind.NEXT || call.kind() == SequenceCall.Kind.SET;
     }
 
     private Route withoutListed(SqlText sql, List<SequenceCall> calls) {
@@ -137,7 +140,7 @@ public final class Router {
             if (call.name().parameter() > 0) {
                 names.add(call.name().parameter());
             }
-            draws |= call.kind() == SequenceCall.Kind.NEXT || call.kind() == SequenceCall.Kind.SET;
+            draws |= changesLastValue(call);
         }
         return names.isEmpty() && !draws ? Route.UNTOUCHED : new Route.Local(draws, names);
     }
@@ -164,6 +167,12 @@ public final class Router {
     }
 
     private static Route numbered(SqlText sql, List<SequenceCall> calls) {
+        if (calls.stream()
+                .anyMatch(call -> call.kind() == SequenceCall.Kind.KEY && call.isListed())) {
+            return new Route.Refused(
+                    "number_for in this form: send SELECT number_for('name', ?) by itself, and bind the"
+                            + " number that it returns. It");
+        }
         if (calls.stream().anyMatch(call -> call.name().parameter() > 0)) {
             return new Route.Refused(
                     "a sequence whose name is a bind parameter, beside a call of a global one: write"

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name what its name means; for lastval() nothing
  * @param standardForm whether it is NEXT VALUE FOR s, s.NEXTVAL or the like and not a function
- * @param arguments the first token behind the name and its comma, for setval; else 0
+ * @param arguments the first token behind the name and its comma, for setval and number_for; else 0
  */
 public record SequenceCall(
         Kind kind, int first, int last, Named name, boolean standardForm, int arguments) {
@@ -17,7 +17,9 @@ public record SequenceCall(
         NEXT,
         CURRENT,
         LAST,
-        SET;
+        SET,
+        /** {@code number_for}. */
+        KEY;
 
         /** What a column of it is called. */
         String label() {
@@ -26,6 +28,7 @@ public record SequenceCall(
                 case CURRENT -> "currval";
                 case LAST -> "lastval";
                 case SET -> "setval";
+                case KEY -> "number_for";
             };
         }
     }

@@ -170,6 +170,12 @@ final class Standalone {
             case SET -> {
                 return set(call, sequence);
             }
+            case KEY -> {
+                String key = sql.text(call.arguments(), call.last() + 1);
+                out.append("number_for(").append(sequence.literal()).append(", ").append(key);
+                // The cluster would read backslash escapes as other characters, so as another key.
+                return !sql.vendor().hasBackslashes() || key.indexOf('\\') < 0;
+            }
         }
         return true;
     }
