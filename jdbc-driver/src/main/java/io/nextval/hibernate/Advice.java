@@ -1,12 +1,15 @@
 package io.nextval.hibernate;
 
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
+import java.sql.SQLWarning;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Logger;
 
-/** Tells the log, once, of sequences that are not as their annotations want them. Any thread. */
+/** Logs warnings: of sequences that do not match their annotations, and of keys. Any thread. */
 final class Advice {
     private static final Logger LOGGER = Logger.getLogger("io.nextval.hibernate");
 
@@ -59,6 +62,16 @@ final class Advice {
                         + "', "
                         + used
                         + "). Where a sequence begins that is yet to be created, startWith says");
+    }
+
+    /** Logs each warning that came with the number of a key, such as that the number is void. */
+    static void warnings(Definition definition, @Nullable SQLWarning first) {
+        for (SQLWarning each = first; each != null; each = each.getNextWarning()) {
+            // The message has user text, which must not start a log line of its own.
+            String message =
+                    String.valueOf(each.getMessage()).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+            LOGGER.warning(definition.where() + ": " + message + " (" + each.getSQLState() + ")");
+        }
     }
 
     static void unseen(Definition definition, Exception cause) {

@@ -2,7 +2,6 @@ package io.nextval.hibernate;
 
 import jakarta.persistence.Id;
 
-import org.hibernate.boot.Metadata;
 import org.hibernate.mapping.Collection;
 import org.hibernate.mapping.Component;
 import org.hibernate.mapping.PersistentClass;
@@ -23,9 +22,9 @@ import java.util.stream.Stream;
  * for it there.
  */
 record AnnotatedMember(String where, boolean isId) {
-    static Set<AnnotatedMember> of(Metadata metadata) {
+    static Set<AnnotatedMember> of(Iterable<PersistentClass> entities) {
         Set<Class<?>> classes = new HashSet<>();
-        for (PersistentClass entity : metadata.getEntityBindings()) {
+        for (PersistentClass entity : entities) {
             add(entity.getMappedClass(), classes);
             add(entity.getIdentifier(), classes);
             for (Property each : entity.getPropertyClosure()) {

@@ -37,7 +37,7 @@ final class AttributeNumbers {
         NextvalCluster cluster = NextvalCluster.of(registry);
         cluster.add(attribute);
         Definition definition = attribute.definition();
-        EntityKey key = EntityKey.of(definition, attribute.entity());
+        EntityKey key = EntityKey.of(definition);
         return new AttributeNumbers(cluster, definition, attribute.type(), key);
     }
 
@@ -51,7 +51,7 @@ final class AttributeNumbers {
 
     private long numberFor(SequenceName sequence, String of) {
         try {
-            return cluster.numberFor(sequence, of);
+            return cluster.numberFor(definition, sequence, of);
         } catch (SQLException e) {
             throw ClusterErrors.of("could not get a number of sequence " + sequence, e);
         }

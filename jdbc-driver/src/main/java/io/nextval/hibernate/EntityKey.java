@@ -3,52 +3,92 @@ package io.nextval.hibernate;
 import org.hibernate.HibernateException;
 import org.hibernate.MappingException;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.mapping.PersistentClass;
-import org.hibernate.mapping.Property;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
-/** The attribute of an entity whose value is the key of its number. Immutable. */
-record EntityKey(String where, String attribute) {
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-    /** Null if the annotation says none; checked as far as Hibernate tells of the entity. */
-    static @Nullable EntityKey of(Definition definition, @Nullable PersistentClass entity) {
-        String attribute = definition.key();
-        if (attribute.isEmpty()) {
-            return null;
-        }
-        if (entity != null && !isIn(entity, attribute)) {
+/** The attribute of an entity whose value is the idempotency key of its number. Any thread. */
+final class EntityKey {
+    private final String where;
+    private final String attribute;
+
+    /** By entity name: subclasses share the generator of an id. */
+    private final Map<String, KeyForm> forms = new ConcurrentHashMap<>();
+
+    private EntityKey(String where, String attribute) {
+        this.where = where;
+        this.attribute = attribute;
+    }
+
+    /** Returns null if the annotation names no key. */
+    static @Nullable EntityKey of(Definition definition) {
+        return definition.key().isEmpty()
+                ? null
+                : new EntityKey(definition.where(), definition.key());
+    }
+
+    /**
+     * Returns how the entity's key becomes text.
+     *
+     * @throws MappingException if the entity has no such attribute, or its type has no stable text
+     */
+    KeyForm form(EntityPersister entity) {
+        Type type = isId(entity) ? entity.getIdentifierType() : propertyType(entity);
+        KeyForm form = isId(entity) ? KeyForm.ofId(entity) : KeyForm.of(type, entity.getFactory());
+        if (form == null) {
             throw new MappingException(
-                    definition.where()
+                    where
+                            + ": the key \""
+                            + attribute
+                            + "\" has the type "
+                            + type.getReturnedClass().getTypeName()
+                            + (type.isEntityType() ? ", whose id" : ", which")
+                            + " has no stable text form, so a retry could get a second number. Use a"
+                            + " String, a number, a UUID, byte[], a java.time type, or a class whose"
+                            + " toString() depends only on its value");
+        }
+        return form;
+    }
+
+    private boolean isId(EntityPersister entity) {
+        return attribute.equals(entity.getIdentifierPropertyName());
+    }
+
+    private Type propertyType(EntityPersister entity) {
+        int index = List.of(entity.getPropertyNames()).indexOf(attribute);
+        if (index < 0) {
+            throw new MappingException(
+                    where
                             + ": the key \""
                             + attribute
                             + "\" is no attribute of "
                             + entity.getEntityName());
         }
-        return new EntityKey(definition.where(), attribute);
+        return entity.getPropertyTypes()[index];
     }
 
-    private static boolean isIn(PersistentClass entity, String attribute) {
-        Property id = entity.getIdentifierProperty();
-        return (id != null && id.getName().equals(attribute))
-                || entity.getPropertyClosure().stream()
-                        .anyMatch(property -> property.getName().equals(attribute));
-    }
-
-    /** The key of an entity that is about to be inserted. */
+    /** Returns the key of an entity that is about to be inserted. */
     String of(SharedSessionContractImplementor session, Object entity) {
         EntityPersister persister = session.getEntityPersister(null, entity);
-        Object value =
-                attribute.equals(persister.getIdentifierPropertyName())
-                        ? persister.getIdentifier(entity, session)
-                        : persister.getPropertyValue(entity, attribute);
-        if (value == null) {
+        KeyForm form = forms.computeIfAbsent(persister.getEntityName(), name -> form(persister));
+        Object value = isId(persister) ? entity : persister.getPropertyValue(entity, attribute);
+        String key = value == null ? null : form.text(value, session);
+        if (key == null) {
             throw new HibernateException(
                     where
                             + ": the attribute \""
                             + attribute
-                            + "\" is its key, and must not be null");
+                            + "\" is its key, and "
+                            + (value == null
+                                    ? "must not be null"
+                                    : isId(persister)
+                                            ? "must not be null or unassigned; use an id that is known before the insert"
+                                            : "the entity that it refers to has no id yet; persist that entity first"));
         }
-        return value.toString();
+        return key;
     }
 }

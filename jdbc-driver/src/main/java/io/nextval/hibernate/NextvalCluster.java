@@ -112,13 +112,14 @@ final class NextvalCluster implements Service, Stoppable {
     }
 
     /** The number of a key, the same each time. */
-    long numberFor(SequenceName sequence, String key) throws SQLException {
+    long numberFor(Definition definition, SequenceName sequence, String key) throws SQLException {
         try (Connection connection = open();
                 PreparedStatement ask =
                         connection.prepareStatement(
                                 "SELECT number_for(" + sequence.literal() + ", ?)")) {
             ask.setString(1, key);
             try (ResultSet row = ask.executeQuery()) {
+                Advice.warnings(definition, ask.getWarnings());
                 row.next();
                 return row.getLong(1);
             }

@@ -7,6 +7,7 @@ import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.integrator.spi.Integrator;
+import org.hibernate.mapping.PersistentClass;
 import org.hibernate.service.spi.SessionFactoryServiceRegistry;
 
 import java.util.List;
@@ -23,7 +24,7 @@ public final class NextvalMappings implements Integrator {
     @Override
     public void integrate(
             Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
-        Set<AnnotatedMember> members = AnnotatedMember.of(metadata);
+        Set<AnnotatedMember> members = AnnotatedMember.of(metadata.getEntityBindings());
         if (!members.isEmpty()) {
             factory.addObserver(new Built(metadata, members));
         }
@@ -62,7 +63,36 @@ public final class NextvalMappings implements Integrator {
                                     + " entity is mapped, and not of a collection's elements");
                 }
             }
+            attributes.forEach(attribute -> checkKey(attribute, factory));
             new SequencePlaces(cluster, factory).prepare(attributes);
+        }
+
+        private void checkKey(MappedAttribute attribute, SessionFactoryImplementor factory) {
+            EntityKey key = EntityKey.of(attribute.definition());
+            if (key != null) {
+                for (PersistentClass entity : entities(attribute)) {
+                    KeyForm unused =
+                            key.form(
+                                    factory.getMappingMetamodel()
+                                            .getEntityDescriptor(entity.getEntityName()));
+                }
+            }
+        }
+
+        /** Hibernate may not name the entity of a part of a composite id. */
+        private List<PersistentClass> entities(MappedAttribute attribute) {
+            PersistentClass known = attribute.entity();
+            if (known != null) {
+                return List.of(known);
+            }
+            return metadata.getEntityBindings().stream()
+                    .filter(entity -> entity.getSubclasses().isEmpty())
+                    .filter(
+                            entity ->
+                                    AnnotatedMember.of(List.of(entity)).stream()
+                                            .anyMatch(
+                                                    member -> member.isOf(attribute.definition())))
+                    .toList();
         }
     }
 }

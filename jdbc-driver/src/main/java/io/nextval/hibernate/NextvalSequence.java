@@ -54,6 +54,9 @@ public @interface NextvalSequence {
      * The name of an attribute whose value is the key of the number: an entity with the same key
      * gets the same number, also if the program died before it was inserted. It must be set by
      * then, and each number is asked for by itself.
+     *
+     * <p>The key is the value's {@code toString()}; for an association, that of its id; for bytes,
+     * PostgreSQL's hex format. A type without a stable text is refused at start-up.
      */
     String key() default "";
 
