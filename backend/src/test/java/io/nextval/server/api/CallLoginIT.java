@@ -1,5 +1,9 @@
 package io.nextval.server.api;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.authority.TestAuthority;
@@ -95,6 +99,10 @@ final class CallLoginIT {
     void aCertificateDoesNotExcuseAWrongPasswordForMetrics() throws Exception {
         try (Node node = start(Auth.CERT, "0.0.0.0")) {
             Issued boss = authority.issue("boss", "");
+            String url = "jdbc:nextval://" + node.clientAddress() + "/?tlsRootCert=" + authority.cert() + "&tlsCert=" + boss.cert() + "&tlsKey=" + boss.key();
+            try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) {
+                statement.execute("ALTER USER boss PASSWORD 'sesame'");
+            }
             String cert = "-E" + boss.cert();
             String key = boss.key().toString();
             String metrics = "/../../metrics"; // curl resolves the dots
