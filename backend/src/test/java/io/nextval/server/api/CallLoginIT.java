@@ -1,9 +1,5 @@
 package io.nextval.server.api;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.Statement;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.authority.TestAuthority;
@@ -22,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,8 +98,17 @@ final class CallLoginIT {
     void aCertificateDoesNotExcuseAWrongPasswordForMetrics() throws Exception {
         try (Node node = start(Auth.CERT, "0.0.0.0")) {
             Issued boss = authority.issue("boss", "");
-            String url = "jdbc:nextval://" + node.clientAddress() + "/?tlsRootCert=" + authority.cert() + "&tlsCert=" + boss.cert() + "&tlsKey=" + boss.key();
-            try (Connection connection = DriverManager.getConnection(url); Statement statement = connection.createStatement()) {
+            String url =
+                    "jdbc:nextval://"
+                            + node.clientAddress()
+                            + "/?tlsRootCert="
+                            + authority.cert()
+                            + "&tlsCert="
+                            + boss.cert()
+                            + "&tlsKey="
+                            + boss.key();
+            try (Connection connection = DriverManager.getConnection(url);
+                    Statement statement = connection.createStatement()) {
                 statement.execute("ALTER USER boss PASSWORD 'sesame'");
             }
             String cert = "-E" + boss.cert();

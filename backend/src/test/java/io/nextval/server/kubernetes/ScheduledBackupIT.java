@@ -157,7 +157,9 @@ final class ScheduledBackupIT {
                             .toList();
             assertThat(run(command, ofJob)).startsWith("0 ");
             assertThat(names(volume)).hasSize(1).doesNotContain(LATER);
-            assertThat(volume.resolve(names(volume).get(0))).content().contains("invoices", "START WITH 1018 ");
+            assertThat(volume.resolve(names(volume).get(0)))
+                    .content()
+                    .contains("invoices", "START WITH 1018 ");
 
             // The unit.
             Path dumps = directory("/var/lib/" + unit("StateDirectory").get(0));
@@ -186,7 +188,9 @@ final class ScheduledBackupIT {
             Files.writeString(password, "open sesame\n");
             assertThat(run(command, ofUnit)).startsWith("0 ");
             assertThat(names(dumps)).hasSize(3).startsWith(OLD).endsWith("nextval-mine.sql");
-            assertThat(dumps.resolve(names(dumps).get(1))).content().contains("invoices", "START WITH 50018 ");
+            assertThat(dumps.resolve(names(dumps).get(1)))
+                    .content()
+                    .contains("invoices", "START WITH 50018 ");
         }
     }
 }
