@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 /**
  * Which other nodes are fit to take a lead now, as they say themselves. One that has just started
  * has the log soon, but has yet to apply it, and to compile its code; callers would wait for both.
- * One whose disk is overdue could commit nothing. {@link #fit} and {@link #connected} block for a
- * moment; the rest may be called from any thread.
+ * One whose disk is overdue could commit nothing, nor could one that cannot {@link Reach reach} a
+ * quorum. {@link #fit} and {@link #connected} block for a moment; the rest may be called from any
+ * thread.
  */
 final class Successors {
     private static final Logger LOG = LoggerFactory.getLogger(Successors.class);
@@ -32,6 +33,7 @@ final class Successors {
     private static final String PARTIAL = "partial";
 
     private final OtherNodes others;
+    private final Reach reach;
     private final List<GroupMember> groups;
     private final BooleanSupplier diskOverdue;
     private volatile boolean practised;
@@ -42,6 +44,7 @@ final class Successors {
      */
     Successors(OtherNodes others, List<GroupMember> groups, BooleanSupplier diskOverdue) {
         this.others = others;
+        this.reach = new Reach(others);
         this.groups = groups;
         this.diskOverdue = diskOverdue;
         others.answerWith(OtherNodes.WHICH_LEADS, this::own);
@@ -69,11 +72,18 @@ final class Successors {
                         && !diskOverdue.getAsBoolean()
                         && System.nanoTime() - declineUntilNanos >= 0;
         return groups.stream()
-                .filter(member -> able && member.keepsUp())
+                .filter(member -> reach.hasQuorum(member) && able && member.keepsUp())
                 .map(member -> " " + member.group())
                 .collect(
                         Collectors.joining(
-                                "", "groups", " " + (hearsAllLeaders() ? CONNECTED : PARTIAL)));
+                                "",
+                                "groups",
+                                " "
+                                        + (hearsAllLeaders()
+                                                        && groups.stream()
+                                                                .allMatch(reach::hasQuorum)
+                                                ? CONNECTED
+                                                : PARTIAL)));
     }
 
     /**
@@ -88,7 +98,10 @@ final class Successors {
                         && !(words.contains(PARTIAL) && hearsAllLeaders()));
     }
 
-    /** The other nodes that hear a leader in every group. Blocks for up to a second. */
+    /**
+     * The other nodes that hear a leader and reach a quorum in every group. Blocks for up to a
+     * second.
+     */
     List<String> connected() {
         Map<String, CompletableFuture<String>> answers =
                 others.ask(OtherNodes.WHICH_LEADS, ANSWER_MILLIS);
