@@ -225,7 +225,7 @@ final class FolderAge implements Inquiry.Peers, AutoCloseable {
             return starts.objection(Long.parseLong(known[1]));
         }
         GroupMember member = raft.member(Integer.parseInt(known[0]));
-        LogEnd has = member == null ? LogEnd.NONE : LogEnd.own(member);
+        LogEnd has = member == null ? LogEnd.NONE : raft.logEnd(member);
         LogEnd had = new LogEnd(Long.parseLong(known[1]), Long.parseLong(known[2]));
         return has.reaches(had)
                 ? ""

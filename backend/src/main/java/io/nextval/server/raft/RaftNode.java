@@ -42,6 +42,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -68,6 +69,7 @@ public final class RaftNode implements AutoCloseable {
     private final RaftServer server;
     private final ServerTls tls;
     private final Consumer<StartupException> fatal;
+    private final ReentrantLock reopening = new ReentrantLock();
     private volatile boolean closed;
 
     /**
@@ -276,6 +278,25 @@ public final class RaftNode implements AutoCloseable {
      * would otherwise run without this replica, unnoticed.
      */
     public void reopen(GroupMember member) throws InterruptedException {
+        reopening.lock();
+        try {
+            closeAndOpen(member);
+        } finally {
+            reopening.unlock();
+        }
+    }
+
+    /** The last entry that this node has of a group; waits while a group is being reopened. */
+    public LogEnd logEnd(GroupMember member) {
+        reopening.lock();
+        try {
+            return LogEnd.own(member);
+        } finally {
+            reopening.unlock();
+        }
+    }
+
+    private void closeAndOpen(GroupMember member) throws InterruptedException {
         RaftServer.Division before = member.division();
         if (before == null) {
             return;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -50,11 +51,20 @@ class ReopenIT {
             CountDownLatch reopened = new CountDownLatch(1);
             Future<Boolean> overtaken =
                     node.saver().submit(() -> reopened.await(2, TimeUnit.SECONDS));
+            CompletableFuture<LogEnd> meanwhile =
+                    CompletableFuture.supplyAsync(
+                            () -> {
+                                await().atMost(LIMIT).until(() -> !node.exists(member));
+                                return node.logEnd(member);
+                            });
 
             node.reopen(member);
             reopened.countDown();
 
             assertThat(overtaken.get()).isFalse();
+            assertThat(meanwhile.get().index())
+                    .as("what a peer's knowledge is compared with")
+                    .isGreaterThanOrEqualTo(before.getLastAppliedTermIndex().getIndex());
             assertThat(Objects.requireNonNull(member.machine()).getLatestSnapshot().getTermIndex())
                     .isEqualTo(before.getLastAppliedTermIndex());
         }
