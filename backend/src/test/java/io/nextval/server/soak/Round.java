@@ -62,6 +62,7 @@ record Round(
         long begin = System.nanoTime();
         try (Workload workload = new Workload("client", clients, schedule::pauseNanos, recorder)) {
             try {
+                schedule.begin();
                 do {
                     schedule.runEpisode(new Random(episodes.nextLong()));
                 } while (System.nanoTime() - begin < time.toNanos());

@@ -80,6 +80,12 @@ final class Schedule {
         return List.copyOf(events);
     }
 
+    /** The liveness bound applies from the first answer of every sequence on. */
+    void begin() {
+        assertThat(awaitAnswers(Testbed.RECOVERY_LIMIT)).as("every sequence is answered").isTrue();
+        bed.quorum().begin();
+    }
+
     /** Throws if a node ends without a cause, or the cluster does not recover. */
     void runEpisode(Random random) {
         List<Deck.Dealt> active = new ArrayList<>();

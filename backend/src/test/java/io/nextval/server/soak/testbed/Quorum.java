@@ -34,6 +34,11 @@ public final class Quorum {
         this.size = size;
     }
 
+    /** The cluster has started and serves; the time before does not count. */
+    public void begin() {
+        sinceNanos = System.nanoTime();
+    }
+
     public void impair(List<NodeProcess> nodes) {
         nodes.forEach(node -> impairments.merge(node.id(), 1, Integer::sum));
         update();
