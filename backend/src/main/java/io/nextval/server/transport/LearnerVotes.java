@@ -1,5 +1,6 @@
 package io.nextval.server.transport;
 
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -40,7 +41,16 @@ final class LearnerVotes {
             throws IOException {
         synchronized (member) {
             DivisionInfo info = member.getInfo();
-            if (!info.isListener() || info.getLifeCycleState() != LifeCycle.State.RUNNING) {
+            // A learner that starts in the middle of its promotion is a follower that waits for a
+            // leader.
+            LifeCycle.State life = info.getLifeCycleState();
+            if (!(life == LifeCycle.State.RUNNING
+                    ? info.isListener()
+                    : life == LifeCycle.State.STARTING
+                            && info.isFollower()
+                            && !member.getRaftConf()
+                                    .getPreviousPeers(RaftPeerRole.LISTENER)
+                                    .isEmpty())) {
                 return null;
             }
             Object state = Objects.requireNonNull(call(member, "getState"));

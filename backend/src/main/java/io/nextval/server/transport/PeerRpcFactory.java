@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes both ends of the transport for Ratis. */
 final class PeerRpcFactory implements ServerFactory, ClientFactory {
+    private final Appenders appenders = new Appenders();
     private final PeerRpcType type;
     private final ServerTls tls;
     private final @Nullable PeerPort port;
@@ -44,7 +45,7 @@ final class PeerRpcFactory implements ServerFactory, ClientFactory {
     @Override
     public LogAppender newLogAppender(
             RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        return new PipelinedAppender(server, state, follower);
+        return appenders.create(server, state, follower);
     }
 
     @Override

@@ -1,18 +1,11 @@
 package io.nextval.server.raft;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.tls.ServerTls;
 import io.nextval.server.transport.PeerPort;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,68 +17,41 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
-/**
- * A majority takes a member's vote away without that member, which may lag or be down. The member
- * then stands for election in a group that does not have it any more.
- */
-@Timeout(120)
-@Tag("thorough")
-class MissedRemovalIT {
-    private static final Duration LIMIT = Duration.ofSeconds(40);
-    private static final List<String> IDS = List.of("n1", "n2", "n3");
+/** One Raft group whose nodes run in this JVM, without anything that changes its members. */
+final class LocalGroup implements AutoCloseable {
+    static final Duration LIMIT = Duration.ofSeconds(40);
+
+    final List<StartupException> fatal = new CopyOnWriteArrayList<>();
 
     private final UUID clusterId = UUID.randomUUID();
-    private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
     private final Map<String, PeerPort> ports = new TreeMap<>();
     private final Map<String, HostPort> addresses = new TreeMap<>();
     private final Map<String, RaftNode> running = new TreeMap<>();
+    private final Path folder;
 
-    @TempDir Path folder;
-
-    @Test
-    void theGroupGoesOnForAMemberThatMissedItsRemoval() throws IOException {
-        form();
-        String leader = leader();
-        List<String> others = IDS.stream().filter(id -> !id.equals(leader)).toList();
-        String removed = others.get(0);
-        stop(removed);
-        remove(leader, removed);
-        // Only the leader is left to answer, and in a new term, by which its answer is noticed.
-        remove(leader, others.get(1));
-        stop(others.get(1));
-        restart(leader);
-        long term = group(leader()).term();
-
-        RaftNode back = restart(removed);
-
-        await("the leader has answered")
-                .atMost(LIMIT)
-                .until(() -> group(removed).term() == term || back.failedGroup() >= 0);
-        assertThat(back.failedGroup()).isEqualTo(-1);
-        assertThat(group(removed).leading()).isFalse();
-        assertThat(group(leader).term()).isEqualTo(term);
-        assertThat(fatal).isEmpty();
-    }
-
-    private void form() throws IOException {
-        for (String id : IDS) {
+    /** Starts these voters, and waits until all have the log. */
+    LocalGroup(Path folder, List<String> ids) throws IOException {
+        this.folder = folder;
+        for (String id : ids) {
             bind(id);
         }
-        for (String id : IDS) {
+        for (String id : ids) {
             start(id).create(group(id));
         }
         await("all have the log")
                 .atMost(LIMIT)
-                .until(() -> IDS.stream().allMatch(id -> group(id).hasAppliedTerm()));
+                .until(() -> ids.stream().allMatch(id -> group(id).hasAppliedTerm()));
     }
 
-    private void remove(String leader, String id) throws IOException {
+    void change(UnaryOperator<GroupPeers> change) throws IOException {
+        String leader = leader();
         GroupPeers now = group(leader).peers();
-        node(leader).change(group(leader), now, now.without(id));
+        node(leader).change(group(leader), now, change.apply(now));
     }
 
-    private String leader() {
+    String leader() {
         return await("a leader")
                 .atMost(LIMIT)
                 .until(
@@ -116,27 +82,28 @@ class MissedRemovalIT {
         return node;
     }
 
-    private RaftNode restart(String id) throws IOException {
+    RaftNode restart(String id) throws IOException {
         stop(id);
         bind(id);
+        running.values().forEach(node -> node.find(addresses));
         return start(id);
     }
 
-    private void stop(String id) {
+    void stop(String id) {
         Optional.ofNullable(running.remove(id)).ifPresent(RaftNode::close);
         Optional.ofNullable(ports.remove(id)).ifPresent(PeerPort::close);
     }
 
-    private RaftNode node(String id) {
+    RaftNode node(String id) {
         return Objects.requireNonNull(running.get(id), id);
     }
 
-    private GroupMember group(String id) {
+    GroupMember group(String id) {
         return node(id).members().get(0);
     }
 
-    @AfterEach
-    void stopAll() {
-        IDS.forEach(this::stop);
+    @Override
+    public void close() {
+        List.copyOf(ports.keySet()).forEach(this::stop);
     }
 }
