@@ -1,5 +1,7 @@
 package io.nextval.server.cluster;
 
+import io.nextval.server.command.SetBudget;
+
 import io.nextval.server.cluster.BudgetShares.Share;
 import io.nextval.server.command.Command;
 import io.nextval.server.config.HeapPlan;
@@ -140,8 +142,8 @@ public final class BudgetKeeper implements AutoCloseable {
         if (limit > now.dataBytes() && !seesAllGroups()) {
             limit = now.dataBytes();
         }
-        MemoryBudget next =
-                new MemoryBudget(plan.heapBytes(), limit, plan.sideBytes(shares.size()));
+        long ceiling = BudgetShares.ceiling(plan.dataBytes(shares.size()), shares, member.group(), now.ceilingBytes());
+MemoryBudget next = new MemoryBudget(plan.heapBytes(), limit, plan.sideBytes(shares.size()), ceiling);
         int keys = member.state().keyCount();
         int freed = proposals.keysBefore - keys;
         boolean sweepsOn = freed > 0 && freed >= Math.min(keys / 16, KEYS_WORTH_SWEEPING);
@@ -155,7 +157,7 @@ public final class BudgetKeeper implements AutoCloseable {
             }
             proposals.keysBefore = keys;
             proposals.latest =
-                    member.order(new Command.SetBudget(next.heapBytes(), limit, next.sideBytes()));
+                    member.order(new SetBudget(next.heapBytes(), limit, next.sideBytes(), ceiling));
         }
     }
 

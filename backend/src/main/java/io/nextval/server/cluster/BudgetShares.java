@@ -49,4 +49,15 @@ final class BudgetShares {
                 ? raised
                 : own.limitBytes();
     }
+
+    /**
+     * How much a group could hold if it got all free memory; the value in its log if that is close
+     * enough. Default quotas go by this, because a group's own limit has only a part of what is free.
+     */
+    static long ceiling(long budgetBytes, List<Share> shares, int group, long loggedBytes) {
+        long free = budgetBytes - shares.stream().mapToLong(Share::usedBytes).sum();
+        long exact = Math.max(0, shares.get(group).usedBytes() + free);
+        long error = exact > loggedBytes ? exact - loggedBytes : loggedBytes - exact;
+        return error > Math.max(STEP_BYTES, free / 8) ? exact : loggedBytes;
+    }
 }

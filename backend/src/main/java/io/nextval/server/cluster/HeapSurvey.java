@@ -1,5 +1,7 @@
 package io.nextval.server.cluster;
 
+import io.nextval.server.command.SetBudget;
+
 import io.nextval.server.command.Command;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.KnownNode;
@@ -26,7 +28,7 @@ final class HeapSurvey {
 
     private static final long GRACE_NANOS =
             TimeUnit.SECONDS.toNanos(Long.getLong("nextval.memory.graceSeconds", 120));
-    private static final Command ANY_BUDGET = new Command.SetBudget(1, 0, 0);
+    private static final Command ANY_BUDGET = new SetBudget(1, 0, 0, 0);
 
     private final ClusterView view;
     private final GroupMember catalog;

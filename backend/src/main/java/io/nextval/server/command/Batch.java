@@ -6,9 +6,14 @@ import java.util.List;
  * One log entry: the commands a group's leader gathered, in the order in which they are applied.
  *
  * @param logTimeMillis the leader's idea of log time; in state it only ever moves forward
+ * @param wallMillis the leader's clock, in milliseconds since 1970, which accounts record and
+ *     nothing else depends on; 0 while some node may be unable to read it
  * @param commands at most {@link CommandLimits#BATCH_COMMANDS_MAX}
  */
-public record Batch(long logTimeMillis, List<Command> commands) {
+public record Batch(long logTimeMillis, long wallMillis, List<Command> commands) {
+    /** The end of the year 9999. */
+    public static final long WALL_MILLIS_MAX = 253_402_300_799_999L;
+
 
     /**
      * Copies the list.
@@ -17,11 +22,27 @@ public record Batch(long logTimeMillis, List<Command> commands) {
      */
     public Batch {
         commands = List.copyOf(commands);
+if (!isWallTime(wallMillis)) { throw new CommandFormatException("the time " + wallMillis + " is out of range"); }
         if (commands.size() > CommandLimits.BATCH_COMMANDS_MAX) {
             throw new CommandFormatException(
                     commands.size()
                             + " commands in a batch are more than the limit of "
                             + CommandLimits.BATCH_COMMANDS_MAX);
         }
+    }
+
+    /** An entry that every version reads. */
+    public Batch(long logTimeMillis, List<Command> commands) {
+        this(logTimeMillis, 0, commands);
+    }
+
+    /** Whether this is a wall-clock time, or 0 for an unknown one. */
+    public static boolean isWallTime(long millis) {
+        return millis >= 0 && millis <= WALL_MILLIS_MAX;
+    }
+
+    /** A reading of a clock as {@link #wallMillis}, however wrong the clock is. */
+    public static long stamp(long clockMillis) {
+        return Math.max(1, Math.min(clockMillis, WALL_MILLIS_MAX));
     }
 }

@@ -10,7 +10,8 @@ import java.util.Arrays;
  * A {@link Batch} as the bytes of a log entry, and back. Stateless; any thread.
  *
  * <pre>
- * entry   := version u8 = 1 | log time (zigzag) | count (LEB128) | command…
+ * entry   := version u8 = 1 or 2 | log time (zigzag) | wall-clock time, in version 2 (LEB128)
+ *          | count (LEB128) | command…
  * command := tag u8 | length (LEB128) | body
  * </pre>
  *
@@ -19,7 +20,8 @@ import java.util.Arrays;
  */
 public final class BatchCodec {
     private static final String ENTRY = "log entry: ";
-    private static final int VERSION = 1;
+    private static final int PLAIN = 1;
+private static final int STAMPED = 2;
 
     private BatchCodec() {}
 
@@ -27,8 +29,9 @@ public final class BatchCodec {
     public static byte[] encode(Batch batch) {
         int count = batch.commands().size();
         ByteWriter out = new ByteWriter(16 + 32 * count, CommandFormatException::new);
-        out.writeByte(VERSION);
-        out.writeSigned(batch.logTimeMillis());
+        out.writeByte(batch.wallMillis() == 0 ? PLAIN : STAMPED);
+out.writeSigned(batch.logTimeMillis());
+if (batch.wallMillis() != 0) { out.writeUnsigned(batch.wallMillis()); }
         out.writeUnsigned(count);
         for (int i = 0; i < count; i++) {
             CommandWriter.write(out, batch.commands().get(i));
@@ -44,11 +47,13 @@ public final class BatchCodec {
     public static Batch decode(ByteBuffer entry) {
         ByteReader in = new ByteReader(entry.duplicate(), BatchCodec::failure);
         int version = in.readByte("version");
-        if (version != VERSION) {
+        if (version != PLAIN && version != STAMPED) {
             throw in.fail(
-                    "log format version " + version + " is unknown (known: " + VERSION + "),");
+                    "log format version " + version + " is unknown (known: 1 and 2),");
         }
         long logTimeMillis = in.readSigned("log time");
+long wallMillis = version == PLAIN ? 0 : in.readUpTo(Batch.WALL_MILLIS_MAX, "wall-clock time");
+in.require(version == PLAIN || wallMillis != 0, "a stamp without a time");
         int count = in.readCount(CommandLimits.BATCH_COMMANDS_MAX, 2, "command count");
         Command[] commands = new Command[count];
         for (int i = 0; i < count; i++) {
@@ -57,7 +62,7 @@ public final class BatchCodec {
         if (in.remaining() != 0) {
             throw in.fail(in.remaining() + " bytes too many");
         }
-        return new Batch(logTimeMillis, Arrays.asList(commands));
+        return new Batch(logTimeMillis, wallMillis, Arrays.asList(commands));
     }
 
     /** A command that can not be is refused in its own words, with the place where it stands. */

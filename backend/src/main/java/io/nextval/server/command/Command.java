@@ -30,6 +30,9 @@ public sealed interface Command {
         Ticket ticket();
     }
 
+    /** Admits the commands that have files of their own to this sealed type. */
+    sealed interface Later extends Ticketed permits LaterCommand {}
+
     /**
      * Asks for a registration whose number nobody can guess; the same {@code clientId} of the same
      * user always gets the same one.
@@ -519,21 +522,8 @@ public sealed interface Command {
      */
     record RememberDrops() implements Command {}
 
-    /**
-     * Sets a group's memory budget, and removes some expired keys. May be proposed again without
-     * harm.
-     *
-     * @param heapBytes the smallest heap in the cluster; at least 1
-     * @param dataBytes limit on sequences, keys, accounts and other data that users keep
-     * @param sideBytes limit on clients, recorded answers and other bookkeeping
-     */
-    record SetBudget(long heapBytes, long dataBytes, long sideBytes) implements Command {
-        public SetBudget {
-            if (heapBytes < 1 || dataBytes < 0 || sideBytes < 0) {
-                throw new CommandFormatException("a memory budget without a heap, or below 0");
-            }
-        }
-    }
+    /** Admits {@link SetBudget}, which has a file of its own, to this sealed type. */
+    sealed interface OfMemory extends Command permits SetBudget {}
 
     /** Records a node in the catalog, or its new addresses. */
     record RecordNode(NodeRecord node) implements Command {}

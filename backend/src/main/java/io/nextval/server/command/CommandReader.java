@@ -98,6 +98,7 @@ final class CommandReader {
                             sequence(in),
                             in.readText(PackedKeys.TEXT_CHARS_MAX, "keys"));
             case CommandTag.FOR_DATABASE -> forDatabase(in);
+ case CommandTag.ADVANCE, CommandTag.ADD_ACCOUNTS, CommandTag.SET_QUOTA -> LaterCommand.read(tag, ticket(in), in);
             default -> unticketed(in, tag, length);
         };
     }
@@ -133,10 +134,10 @@ final class CommandReader {
                     new Command.FinishTask(task(in), in.readBoolean("commit"));
             case CommandTag.REMEMBER_DROPS -> new Command.RememberDrops();
             case CommandTag.SET_BUDGET ->
-                    new Command.SetBudget(
+                    new SetBudget(
                             in.readSigned("heap bytes"),
                             in.readSigned("data bytes"),
-                            in.readSigned("side bytes"));
+                            in.readSigned("side bytes"), in.readSigned("ceiling bytes"));
             case CommandTag.CREATE_STEP ->
                     new Command.CreateStep(
                             task(in),
@@ -298,11 +299,11 @@ final class CommandReader {
         return in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, Command.NODE_ID);
     }
 
-    private static String schema(ByteReader in) {
+    static String schema(ByteReader in) {
         return in.readText(CommandLimits.NAME_BYTES_MAX, "schema name");
     }
 
-    private static String sequence(ByteReader in) {
+    static String sequence(ByteReader in) {
         return in.readText(CommandLimits.NAME_BYTES_MAX, "sequence name");
     }
 

@@ -35,6 +35,9 @@ final class CommandTag {
     static final int NUMBER_FOR = 17;
 
     static final int ADD_KEYS = 20;
+    static final int ADVANCE = 21;
+    static final int ADD_ACCOUNTS = 22;
+    static final int SET_QUOTA = 23;
 
     static final int ADOPT_SLOTS = 32;
     static final int BARRIER = 33;

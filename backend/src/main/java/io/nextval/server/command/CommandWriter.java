@@ -27,7 +27,12 @@ final class CommandWriter {
             out.writeText(of.database());
             write(out, of.command());
             out.closeLength(start);
-        } else if (command instanceof Command.Ticketed ticketed) {
+        } else if (command instanceof LaterCommand later) {
+ int start = open(out, later.tag());
+ ticket(out, later.ticket());
+ later.writeBody(out);
+ out.closeLength(start);
+} else if (command instanceof Command.Ticketed ticketed) {
             int start = open(out, tag(ticketed));
             ticket(out, ticketed.ticket());
             writeTicketed(out, ticketed);
@@ -170,10 +175,11 @@ final class CommandWriter {
             }
         } else if (command instanceof Command.CompleteTask complete) {
             out.writeSigned(complete.task());
-        } else if (command instanceof Command.SetBudget budget) {
+        } else if (command instanceof SetBudget budget) {
             out.writeSigned(budget.heapBytes());
             out.writeSigned(budget.dataBytes());
             out.writeSigned(budget.sideBytes());
+out.writeSigned(budget.ceilingBytes());
         }
     }
 
@@ -255,7 +261,7 @@ final class CommandWriter {
             return CommandTag.REMEMBER_DROPS;
         } else if (command instanceof Command.CreateStep) {
             return CommandTag.CREATE_STEP;
-        } else if (command instanceof Command.SetBudget) {
+        } else if (command instanceof SetBudget) {
             return CommandTag.SET_BUDGET;
         }
         throw noTag(command);
@@ -278,7 +284,7 @@ final class CommandWriter {
         out.writeSigned(ticket.answeredBelow());
     }
 
-    private static void name(ByteWriter out, String schema, String name) {
+    static void name(ByteWriter out, String schema, String name) {
         out.writeText(schema);
         out.writeText(name);
     }

@@ -1,10 +1,15 @@
 package io.nextval.server.execute;
 
+import io.nextval.server.command.Advance;
+import io.nextval.server.state.GroupState;
+import io.nextval.wire.Notice;
+
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.raft.GroupMember;
+import io.nextval.server.state.Account;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
@@ -35,7 +40,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs settle, void and forget, which go through the log of the sequence's group, and settled,
+ * Runs settle, void, forget and advance, which go through the log of the sequence's group, and settled,
  * which any node answers from its copy when that has all that was done before. Any thread.
  */
 final class AccountStatements {
@@ -149,8 +154,11 @@ final class AccountStatements {
         Expression reason = call.reason();
         if (reason != null && value(reason, parameters).toString().isBlank()) {
             throw new SqlException(
-                    "22023", "the reason is empty", "", "Say why nothing has these numbers.", 0);
-        }
+                    "22023", "the reason is empty", "", "Say why nothing has these numbers.", 0); }
+if (call.function() == Function.ADVANCE) {
+String why = reason == null ? "advance" : value(reason, parameters).toString();
+return new Advance(ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
+}
         return new Command.EndNumbers(
                 ticket,
                 sequence.schema(),
@@ -189,7 +197,18 @@ final class AccountStatements {
         }
     }
 
-    private record Found(SequenceInfo info, @Nullable Long settled) {}
+    /** @param last the account of the number {@code settled} */
+private record Found(SequenceInfo info, @Nullable Long settled, @Nullable Account last) {
+static Found of(GroupState state, SequenceInfo info) {
+Long settled = state.settled(info.id());
+return new Found(info, settled, settled == null ? null : state.account(info.id(), settled));
+}
+
+/** Says so if the answer is the end of a skipped range, and not a number that was drawn. */
+List<Notice> notices() {
+return last == null || last.span() == null ? List.of() : List.of(new Notice("00000", "numbers " + last.number() + " to " + last.last() + " were skipped: " + last.reason()));
+}
+}
 
     private CompletableFuture<Frame> settled(AccountCall call, SequenceName name, Known known) {
         int slot = Slots.of(name.schema(), name.name());
@@ -202,7 +221,7 @@ final class AccountStatements {
         return member.read(
                         state -> {
                             SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
-                            return info == null ? null : new Found(info, state.settled(info.id()));
+                            return info == null ? null : Found.of(state, info);
                         })
                 .thenApply(
                         found -> {
@@ -214,7 +233,7 @@ final class AccountStatements {
                                 return Failures.of(Denied.sequence(name.name()));
                             }
                             return found.info().definition().accounts()
-                                    ? CountedAnswer.result(call.label(), found.settled(), List.of())
+                                    ? CountedAnswer.result(call.label(), found.settled(), found.notices())
                                     : CountedAnswer.noAccounts(name);
                         });
     }

@@ -1,5 +1,10 @@
 package io.nextval.server.execute;
 
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetQuota;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AlterSequenceQuota;
+
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
@@ -36,7 +41,7 @@ final class Commands {
                 || statement instanceof AlterSequence
                 || statement instanceof DropSequence
                 || statement instanceof CommentOnSequence
-                || statement instanceof AddKeys
+                || statement instanceof AddKeys || statement instanceof AddAccounts || statement instanceof AlterSequenceQuota
                 || statement instanceof CreateSchema
                 || statement instanceof DropSchema
                 || statement instanceof ForDatabase
@@ -159,8 +164,11 @@ final class Commands {
                     Schemas.nameOf(add.name(), sessionSchema),
                     add.name().name(),
                     add.packed());
-        } else if (statement instanceof ForDatabase of) {
-            return new Command.ForDatabase(
+        } else if (statement instanceof AddAccounts add) {
+return new RestoreAccounts(ticket, schemas.of(add.name(), sessionSchema, Schemas.Use.ALTER).name(), add.name().name(), add.packed());
+} else if (statement instanceof AlterSequenceQuota quota) {
+return new SetQuota(ticket, schemas.of(quota.name(), sessionSchema, Schemas.Use.ALTER).name(), quota.name().name(), quota.keys(), quota.accounts());
+} else if (statement instanceof ForDatabase of) { return new Command.ForDatabase(
                     of.database(), of(of.statement(), ticket, sessionSchema, known));
         } else if (statement instanceof UseSequence use) {
             String schema = schemas.of(use.name(), sessionSchema, Schemas.Use.FUNCTION).name();

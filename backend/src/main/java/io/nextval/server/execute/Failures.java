@@ -58,7 +58,8 @@ final class Failures {
                             "group " + group + " can not keep keys or accounts before all of its");
             case CREATIONS -> olderNodes("sequences can not be created together before all");
             case REPLICAS -> olderNodes("REPLICAS cannot be set to 3 before all");
-            case BUDGETS -> olderNodes("a memory budget cannot be set before all");
+            case STAMPS -> olderNodes("this statement cannot run before all");
+case BUDGETS -> olderNodes("a memory budget cannot be set before all");
         };
     }
 

@@ -1,5 +1,8 @@
 package io.nextval.server.execute;
 
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.SetQuota;
+
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.Tasks;
 import io.nextval.server.command.Command;
@@ -72,7 +75,9 @@ final class FollowUps {
             return new Target(c.schema(), c.name());
         } else if (command instanceof Command.AddKeys c) {
             return new Target(c.schema(), c.name());
-        } else if (command instanceof Command.NumberFor c) {
+        } else if (command instanceof Advance c) { return new Target(c.schema(), c.name());
+} else if (command instanceof SetQuota c) { return new Target(c.schema(), c.name());
+} else if (command instanceof Command.NumberFor c) {
             return new Target(c.schema(), c.name());
         } else if (command instanceof Command.SetValue c) {
             return new Target(c.schema(), c.name());

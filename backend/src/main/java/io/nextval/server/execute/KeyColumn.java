@@ -1,5 +1,7 @@
 package io.nextval.server.execute;
 
+import io.nextval.wire.Notice;
+
 import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.frontend.Replies;
 import io.nextval.server.observe.EntryTimes;
@@ -57,8 +59,7 @@ record KeyColumn(String label, String type) {
 
     private Frame shown(Frame frame) {
         if (frame instanceof Granted granted) {
-            return row(granted.first());
-        }
+            return row(granted.first(), List.of()); } else if (frame instanceof Result warned && warned.rows().get(0).get(0) instanceof Long number) { return row(number, warned.notices()); }
         if (frame instanceof Failure failure && failure.retry() == Retry.UNKNOWN) {
             return new Failure(
                     "57P03",
@@ -73,7 +74,7 @@ record KeyColumn(String label, String type) {
                 : frame;
     }
 
-    private Frame row(long number) {
+    private Frame row(long number, List<Notice> notices) {
         Object value =
                 switch (type) {
                     case "text" -> String.valueOf(number);
@@ -89,6 +90,6 @@ record KeyColumn(String label, String type) {
             return Failures.of("22003", bounds.sqlName() + " out of range");
         }
         return new Result(
-                List.of(new ResultColumn(label, type)), List.of(List.of(value)), -1, List.of());
+                List.of(new ResultColumn(label, type)), List.of(List.of(value)), -1, notices);
     }
 }

@@ -148,11 +148,11 @@ final class KeyNumbers {
         }
     }
 
-    /** All groups of a node share its memory. */
+    /** All groups of a node share its memory; once there is a budget, it sees to that. */
     private boolean isFull() {
         long keys = 0;
         for (GroupMember member : view.members()) {
-            keys += member.state().keyCount();
+            keys += member.state().memory().budget().isSet() ? 0 : member.state().keyCount();
         }
         return keys >= StateLimits.KEYS_PER_GROUP_MAX || view.fullWithoutBudget();
     }

@@ -1,5 +1,7 @@
 package io.nextval.server.execute;
 
+import io.nextval.server.command.RestoreAccounts;
+
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
@@ -37,7 +39,7 @@ final class MemoryGate {
         } else if (command instanceof Command.BeginTask begin) {
             return begin.task() instanceof Task.CreateSequences;
         }
-        return command instanceof Command.AddKeys;
+        return command instanceof Command.AddKeys || command instanceof RestoreAccounts;
     }
 
     private static boolean keepsAccounts(@Nullable SequenceInfo sequence) {

@@ -66,6 +66,7 @@ final class Statements implements AutoCloseable {
     private final BacktickNames backticks;
     private final KeyNumbers keys;
     private final KeyParts parts;
+private final DropWarnings drops;
 
     /**
      * @param parsers where to go on with a statement that waited for the catalog
@@ -80,6 +81,7 @@ final class Statements implements AutoCloseable {
         this.users = new UserStatements(view);
         this.keys = new KeyNumbers(view);
         this.parts = new KeyParts(view);
+this.drops = new DropWarnings(view, parsers);
         this.cluster = new ClusterStatements(view);
         this.accounts = new AccountStatements(view);
     }
@@ -285,10 +287,7 @@ final class Statements implements AutoCloseable {
             }
             return UserStatements.takes(statement)
                     ? users.outcome(statement, ticket, group, schema, known)
-                    : new Commands.Planned(group, Commands.actor(statement, schema, known))
-                            .proposed(
-                                    Commands.of(statement, ticket, schema, known),
-                                    Wording.of(statement, schema, known.schemas()));
+                    : drops.warned(new Commands.Planned(group, Commands.actor(statement, schema, known)) .proposed( Commands.of(statement, ticket, schema, known), Wording.of(statement, schema, known.schemas())));
         } catch (CommandFormatException e) {
             throw Commands.tooLarge(e);
         }

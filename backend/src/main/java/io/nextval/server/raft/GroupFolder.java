@@ -1,5 +1,8 @@
 package io.nextval.server.raft;
 
+import java.io.File;
+import java.util.Arrays;
+
 import io.nextval.server.transport.ReceivedConfiguration;
 import io.nextval.server.transport.SpareVote;
 
@@ -154,5 +157,11 @@ final class GroupFolder {
         }
         Fsync.of(snapshots);
         Fsync.of(folder);
+    }
+
+    /** Size of the log's files in a group's directory {@code current}; 0 if it cannot be read. */
+    static long logBytes(File current) {
+        File[] files = current.listFiles((directory, name) -> name.startsWith("log_"));
+        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }
 }

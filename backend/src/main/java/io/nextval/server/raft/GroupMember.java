@@ -243,6 +243,11 @@ public final class GroupMember implements AutoCloseable {
         LaterCommands kind = LaterCommands.of(command);
         if (d == null || kind == null || kind.isIn(state())) {
             return CompletableFuture.completedFuture(d != null);
+        } else if (kind == LaterCommands.STAMPS) {
+            return allReadStamps(d);
+        } else if (kind == LaterCommands.KEYS) {
+            // So that the first accounts of a new cluster have their times.
+            return allReadStamps(d).thenCompose(yes -> yes ? CompletableFuture.completedFuture(true) : link.allRead(kind, voters(), d.getId()));
         }
         Command asked = command instanceof Command.As as ? as.command() : command;
         String leaving = asked instanceof Command.RemoveNode remove ? remove.node() : "";
@@ -253,6 +258,14 @@ public final class GroupMember implements AutoCloseable {
                                 .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
                                 .toList();
         return link.allRead(kind, staying, d.getId());
+    }
+
+    private CompletableFuture<Boolean> allReadStamps(RaftServer.Division d) {
+        return link.allRead(LaterCommands.STAMPS, votersAndLearners(), d.getId())
+                .thenApply(yes -> {
+                    if (yes) { proposer.stamp(); }
+                    return yes;
+                });
     }
 
     /**
@@ -384,16 +397,7 @@ public final class GroupMember implements AutoCloseable {
     /** Size of the log's files, 0 if they can not be read. Looks into the folder. */
     public long logBytes() {
         RaftServer.Division d = division;
-        if (d == null) {
-            return 0;
-        }
-        File[] files = d.getRaftStorage().getStorageDir().getCurrentDir().listFiles();
-        return files == null
-                ? 0
-                : Arrays.stream(files)
-                        .filter(file -> file.getName().startsWith("log_"))
-                        .mapToLong(File::length)
-                        .sum();
+        return d == null ? 0 : GroupFolder.logBytes(d.getRaftStorage().getStorageDir().getCurrentDir());
     }
 
     /** When the entries of the log were on the disk, and committed. */
@@ -437,7 +441,11 @@ public final class GroupMember implements AutoCloseable {
 
     /** On the applying thread: an entry is in the state. */
     void applied(Batch batch, GroupState state) {
-        reads.applied(batch, state);
+        stampIfReadable(state);
+reads.applied(batch, state);
+}
+
+private void stampIfReadable(GroupState state) { if (LaterCommands.STAMPS.isIn(state)) { proposer.stamp(); }
     }
 
     /** False if Ratis gave the group up, which nothing but a restart of the node mends. */
@@ -478,7 +486,8 @@ public final class GroupMember implements AutoCloseable {
     void lead(long stateTimeMillis) {
         LOG.info("group {}: leading", group);
         leadingSinceNanos = System.nanoTime();
-        proposer.lead(stateTimeMillis);
+        stampIfReadable(state());
+proposer.lead(stateTimeMillis);
         vacancy.end();
         followIfOvertaken();
     }

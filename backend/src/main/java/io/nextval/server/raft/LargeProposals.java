@@ -1,5 +1,8 @@
 package io.nextval.server.raft;
 
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.RestoreAccounts;
+
 import io.nextval.server.command.Command;
 import io.nextval.server.observe.EntryTimes;
 import io.nextval.server.state.Answer;
@@ -24,7 +27,7 @@ final class LargeProposals {
             return isLarge(as.command());
         }
         return command instanceof Command.CommentSequence
-                || command instanceof Command.AddKeys
+                || command instanceof Command.AddKeys || command instanceof RestoreAccounts || command instanceof Advance
                 || command instanceof Command.BeginTask
                 || command instanceof Command.GrantOnSequence
                 || command instanceof Command.GrantOnSchema

@@ -1,5 +1,8 @@
 package io.nextval.server.raft;
 
+import io.nextval.server.command.LaterCommand;
+import io.nextval.server.command.SetBudget;
+
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.Task;
@@ -29,7 +32,10 @@ public enum LaterCommands {
     REPLICAS("reads replicas?"),
 
     /** What sets a group's memory budget. */
-    BUDGETS("reads budgets?");
+    BUDGETS("reads budgets?"),
+
+    /** Entries with the wall-clock time, and every {@link LaterCommand}. */
+    STAMPS("reads stamps?");
 
     /** No name of a node, so that an older one, which takes it for a name, knows none of it. */
     private final String question;
@@ -48,7 +54,7 @@ public enum LaterCommands {
         if (isOfKeys(asked instanceof Command.ForDatabase of ? of.command() : asked)) {
             return KEYS;
         }
-        if (asked instanceof Command.SetBudget) {
+        if (asked instanceof LaterCommand) { return STAMPS; } else if (asked instanceof SetBudget) {
             return BUDGETS;
         } else if (asked instanceof Command.ForDatabase || asked instanceof Command.UseSequence) {
             return DATABASES;
@@ -92,10 +98,11 @@ public enum LaterCommands {
             case MEMBERS -> state.knowsMembers();
             case KEYS -> state.knowsKeys();
             case CREATIONS -> state.knowsCreations();
-            // Both came with one version, and the budget is set without any statement.
+            // These came with one version, and the budget is set without any statement.
             case REPLICAS ->
                     state.replicasSetting() == Replicas.EXPLICIT_THREE || BUDGETS.isIn(state);
             case BUDGETS -> state.memory().budget().isSet();
+case STAMPS -> state.stamped() || BUDGETS.isIn(state);
         };
     }
 }

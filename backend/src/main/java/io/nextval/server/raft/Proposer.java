@@ -62,6 +62,7 @@ final class Proposer implements AutoCloseable {
     private final Log log;
     private volatile boolean leading;
     private volatile boolean closed;
+private volatile boolean stamps;
 
     /** {@code turns} runs one task after the other, like an event loop. */
     Proposer(Executor turns, Log log) {
@@ -74,6 +75,11 @@ final class Proposer implements AutoCloseable {
         clock.start(stateTimeMillis);
         leading = true;
         wake();
+    }
+
+    /** All nodes read the wall-clock time in an entry, so every entry has it from now on. */
+    void stamp() {
+        stamps = true;
     }
 
     /** Stops to serve; whatever waits is told so. */
@@ -158,7 +164,8 @@ final class Proposer implements AutoCloseable {
         waitingCount.addAndGet(-proposals.size());
         inFlight.incrementAndGet();
         PendingBatch batch = new PendingBatch(this, proposals);
-        log.append(BatchCodec.encode(new Batch(clock.millis(), commands)), batch);
+        long wallMillis = stamps ? Batch.stamp(System.currentTimeMillis()) : 0;
+log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);
     }
 
     private void refuseWaiting() {

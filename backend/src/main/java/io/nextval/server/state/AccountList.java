@@ -15,4 +15,13 @@ public interface AccountList {
      * @param latestFirst whether they come against the order of their draws, and not in it
      */
     Iterator<Account> between(long least, long greatest, boolean openOnly, boolean latestFirst);
+
+    /**
+     * Whether every account has a time, and none an earlier one than the account before it. May be
+     * false although that holds.
+     */
+    boolean inTimeOrder();
+
+    /** The name of a user of restored accounts, whose id is below 0. */
+    String restoredUser(long id);
 }

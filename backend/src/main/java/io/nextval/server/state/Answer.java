@@ -15,6 +15,12 @@ public sealed interface Answer {
      */
     String KEPT = "01NV1";
 
+    /** The SQLSTATE of the warning that the number of a key is void. */
+    String VOID_KEY = "01NV3";
+
+    /** The SQLSTATE of the warning that a statement has forgotten keys or accounts. */
+    String FORGOTTEN = "01NV4";
+
     /** The client's registration number, never used for another client. */
     record Registered(long registration) implements Answer {}
 
@@ -46,6 +52,9 @@ public sealed interface Answer {
      */
     record Held(long untilLogMillis, Answer answer) implements Answer {}
 
+    /** One value, with a warning about it. */
+    record Warned(Granted value, NoticeText warning) implements Answer {}
+
     /** The command was carried out, or there was nothing to do. */
     record Done(List<NoticeText> notices) implements Answer {
         public Done {
@@ -53,7 +62,10 @@ public sealed interface Answer {
         }
     }
 
-    /** So many of the sequences were created, from the first on; the next one could not be. */
+    /**
+     * So many of the sequences were created, from the first on, and the next one could not be; or so
+     * many accounts were added or changed.
+     */
     record Created(int count) implements Answer {}
 
     /** The command was refused for good; nothing was consumed. Empty texts are absent ones. */

@@ -1,5 +1,12 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.LaterCommand;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetBudget;
+import io.nextval.server.command.SetQuota;
+import io.nextval.server.state.sequences.KeyCommands;
+
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
@@ -61,6 +68,7 @@ public final class GroupState {
     private final SequenceCommands commands;
     private final DatabaseCommands ofDatabases;
     private final AccountCommands ofAccounts;
+private final KeyCommands ofKeys;
     private final TaskSteps steps;
     private final ClientTable clients = new ClientTable();
     private final GroupMemory memory;
@@ -77,6 +85,7 @@ public final class GroupState {
         commands = new SequenceCommands(sequences, locks);
         ofDatabases = new DatabaseCommands(sequences, commands);
         ofAccounts = new AccountCommands(sequences);
+ofKeys = new KeyCommands(sequences, commands);
         steps = new TaskSteps(sequences, locks);
         memory = new GroupMemory(catalog, sequences, clients);
         publishSizes();
@@ -129,6 +138,8 @@ public final class GroupState {
         long now = Math.max(logTimeMillis, batch.logTimeMillis());
         long entry = Math.addExact(appliedEntries, 1);
         clients.evictIdle(now);
+sequences.accountBook().at(batch.wallMillis());
+if (batch.wallMillis() != 0) { stamp(now); }
         sequences.begin(now);
         if (group == CATALOG_GROUP) {
             catalog.forget(now);
@@ -148,7 +159,12 @@ public final class GroupState {
         return Collections.unmodifiableList(Arrays.asList(answers));
     }
 
-    void publishSizes() {
+    /** From here on all replicas are of a version that reads stamps. */
+private void stamp(long now) {
+if (!sequences.stamped()) { sequences.setStamped(); sequences.keyOwners().restoreFromAccounts(now); }
+}
+
+void publishSizes() {
         memory.publish();
         keyCount = sequences.keys().table().size();
     }
@@ -222,7 +238,7 @@ public final class GroupState {
         } else if (command instanceof Command.CommentSequence comment) {
             return commands.comment(comment, caller);
         } else if (command instanceof Command.AddKeys add) {
-            return commands.addKeys(add, caller, now);
+            return ofKeys.addKeys(add, caller, now);
         } else if (command instanceof Command.GrantOnSequence grant) {
             return commands.grant(grant, caller, now);
         } else if (command instanceof Command.SetSequenceOwner owner) {
@@ -232,10 +248,12 @@ public final class GroupState {
         } else if (command instanceof Command.UseSequence use) {
             return ofDatabases.use(use, caller, now);
         } else if (command instanceof Command.EndNumbers end) {
-            return ofAccounts.end(end, caller, now);
+            return ofAccounts.end(end, caller);
         } else if (command instanceof Command.ForgetNumbers forget) {
-            return ofAccounts.forget(forget, caller);
-        }
+            return ofAccounts.forget(forget, caller); } else if (command instanceof LaterCommand) { stamp(now); }
+if (command instanceof Advance advance) { return commands.advance(advance, caller, now);
+} else if (command instanceof RestoreAccounts add) { return ofAccounts.add(add, caller, now);
+} else if (command instanceof SetQuota quota) { return commands.setQuota(quota, caller); }
         return group == CATALOG_GROUP
                 ? catalog.execute(command, caller, now)
                 : Refusals.otherKindOfGroup(group, false);
@@ -246,13 +264,13 @@ public final class GroupState {
             return clients.register(register.userId(), register.clientId(), now);
         } else if (command instanceof Command.Barrier) {
             return Answers.DONE;
-        } else if (command instanceof Command.SetBudget set) {
-            memory.set(new MemoryBudget(set.heapBytes(), set.dataBytes(), set.sideBytes()));
+        } else if (command instanceof SetBudget set) {
+            memory.set(new MemoryBudget(set.heapBytes(), set.dataBytes(), set.sideBytes(), set.ceilingBytes()));
             sequences.keys().sweepAhead(now);
             return Answers.DONE;
         } else if (command instanceof Command.NumberFor number && group != CATALOG_GROUP) {
             sequences.accountBook().askedBy(number.userId());
-            Answer answer = commands.numberFor(number, now);
+            Answer answer = ofKeys.numberFor(number, now);
             handedOut += handedOut(answer);
             return answer;
         }
@@ -374,7 +392,7 @@ public final class GroupState {
 
     /** The keys in one of {@link DumpedKeys#PARTS} parts of the table. The applying thread only. */
     public List<DumpedKeys> dumpedKeys(int part) {
-        return sequences.dumpedKeys(part, logTimeMillis);
+        return sequences.keyOwners().dumped(part, logTimeMillis);
     }
 
     /** How many keys have a number. Any thread. */
@@ -382,7 +400,10 @@ public final class GroupState {
         return keyCount;
     }
 
-    /** Whether the log had a command that came with keys, so that all members can read them. */
+    /** See {@link SequenceTable#stamped}. Any thread. */
+public boolean stamped() { return sequences.stamped(); }
+
+/** Whether the log had a command that came with keys, so that all members can read them. */
     public boolean knowsKeys() {
         return sequences.knowsKeys();
     }
@@ -420,11 +441,11 @@ public final class GroupState {
 
     /**
      * Puts a sequence further on, with all its keys, in a state that is taken out of its log to
-     * begin another one.
+     * begin another one. Its accounts get the skipped range, with this reason.
      */
-    public Answer moveOn(SequenceName name, long value, boolean called) {
+    public Answer moveOn(SequenceName name, long value, boolean called, String reason) {
         Sequence sequence = sequences.find(name);
-        return sequence == null ? Refusals.unknownRelation(name) : sequence.set(value, called);
+        return sequence == null ? Refusals.unknownRelation(name) : commands.moveOn(sequence, value, called, reason);
     }
 
     /** The sequence with this id, null if there is none. The applying thread only. */
@@ -447,6 +468,13 @@ public final class GroupState {
         Sequence sequence = sequences.look(id);
         Accounts accounts = sequence == null ? null : sequence.accounts();
         return accounts == null ? null : accounts.settled();
+    }
+
+    /** The account of a number, or the range around it; or null. The applying thread only. */
+    public @Nullable Account account(long id, long number) {
+        Sequence sequence = sequences.look(id);
+        Accounts accounts = sequence == null ? null : sequence.accounts();
+        return accounts == null ? null : accounts.find(number);
     }
 
     /**

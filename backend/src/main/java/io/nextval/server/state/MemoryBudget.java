@@ -8,10 +8,11 @@ package io.nextval.server.state;
  * @param dataBytes limit on the data that users keep, see {@link MemoryUsage#dataBytes}
  * @param sideBytes limit on what the group keeps beside it; clients can always draw numbers because
  *     data never takes any of this
+ * @param ceilingBytes what {@code dataBytes} can grow to while the other groups stay as they are
  */
-public record MemoryBudget(long heapBytes, long dataBytes, long sideBytes) {
+public record MemoryBudget(long heapBytes, long dataBytes, long sideBytes, long ceilingBytes) {
     /** Before the log has set one: only the fixed {@link StateLimits} apply. */
-    public static final MemoryBudget NONE = new MemoryBudget(0, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final MemoryBudget NONE = new MemoryBudget(0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** Whether the log has set a budget. */
     public boolean isSet() {

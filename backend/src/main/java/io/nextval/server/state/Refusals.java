@@ -37,8 +37,7 @@ public final class Refusals {
                 "54000",
                 noMemoryFor(what),
                 "Nothing was changed. The smallest heap in the cluster sets the budget.",
-                "Forget old accounts, shorten KEEP KEYS, drop sequences, or give every node a"
-                        + " larger heap. \"nextval status\" names the largest consumers.");
+                "Ask an operator to give every node a larger heap, or to free memory:" + " \"nextval status\" names the largest consumers.");
     }
 
     static Answer otherKindOfGroup(int group, boolean catalog) {
@@ -56,5 +55,9 @@ public final class Refusals {
     public static Answer.Rejected rejected(
             String sqlState, String message, String detail, String hint) {
         return new Answer.Rejected(sqlState, message, detail, hint);
+    }
+
+    public static Answer superusersOnly(String action) {
+        return rejected("42501", "permission denied: only a superuser may " + action, "", "");
     }
 }

@@ -24,6 +24,7 @@ import java.util.List;
  * @param drawnLastHour how many numbers were drawn in the last hour of log time, those reserved by
  *     drivers included; 0 while some node of the group does not keep count
  * @param drawnLastDay the same for the last day
+ * @param holdings its idempotency keys and accounts, counted
  */
 public record SequenceInfo(
         long id,
@@ -37,7 +38,7 @@ public record SequenceInfo(
         long owner,
         List<Grant> grants,
         long drawnLastHour,
-        long drawnLastDay) {
+        long drawnLastDay, Holdings holdings) {
     public SequenceInfo {
         grants = List.copyOf(grants);
     }

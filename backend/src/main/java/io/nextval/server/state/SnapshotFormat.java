@@ -11,7 +11,8 @@ import java.util.zip.CRC32C;
  *            | budget, from version 9 on
  *            | catalog | sequences | locks | clients | keys, from version 8 on
  *            | CRC-32C of all before (4 bytes, big-endian)
- * budget    := smallest heap | bytes for data | bytes beside it, see MemoryBudget
+ * budget    := smallest heap | bytes for data | bytes beside it | ceiling, see MemoryBudget
+ *            | did the log have an entry with the wall-clock time
  * catalog   := n, node by id… | n, (first slot, last slot, group) by slot… | schemas | users
  *            | tasks | members, from version 7 on
  * members   := voters per group, see Replicas
@@ -39,8 +40,10 @@ import java.util.zip.CRC32C;
  * sequence  := id | schema | name | definition | last value | is called | epoch
  *            | has a comment, comment | access | end of blocks in log time, 0 = never
  *            | recent draws, from version 7 on | number of the history of its keys, from version 8 on
+ *            | has a quota, and if so that of keys and of accounts, from version 9 on
  *            | accounts, if its definition has them
- * accounts  := is one forgotten, and if so the last such number | n, (n, bytes of a page)…, see
+ * accounts  := is one forgotten, and if so the last such number
+ *            | n, name of a user of restored accounts…, from version 9 on | n, (n, bytes of a page)…, see
  *              PackedAccounts, by number as they were drawn
  * recent draws := are there any, and if so full hours of log time since the last one, numbers drawn
  *              in that hour, in the hour before, in the same day before that hour, in the day before
@@ -78,7 +81,7 @@ public final class SnapshotFormat {
     /** The first that has keys, and options of sequences that came with them. */
     public static final int WITH_KEYS = 8;
 
-    /** The first that has a memory budget. */
+    /** The first that has a memory budget, quotas, and accounts with dates and skipped ranges. */
     public static final int WITH_BUDGET = 9;
 
     static final int VERSION = WITH_BUDGET;
@@ -88,7 +91,7 @@ public final class SnapshotFormat {
 
     /** The oldest version that can hold the state. */
     static int versionOf(GroupState state) {
-        if (state.memory().budget().isSet()) {
+        if (state.memory().budget().isSet() || state.stamped()) {
             return WITH_BUDGET;
         } else if (state.knowsKeys()) {
             return WITH_KEYS;

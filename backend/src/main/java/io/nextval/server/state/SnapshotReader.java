@@ -33,7 +33,9 @@ final class SnapshotReader {
             long heapBytes = in.readUpTo(Long.MAX_VALUE, "heap bytes");
             long dataBytes = in.readUpTo(Long.MAX_VALUE, "data bytes");
             long sideBytes = in.readUpTo(Long.MAX_VALUE, "side bytes");
-            state.memory().set(new MemoryBudget(heapBytes, dataBytes, sideBytes));
+            long ceilingBytes = in.readUpTo(Long.MAX_VALUE, "ceiling bytes");
+state.memory().set(new MemoryBudget(heapBytes, dataBytes, sideBytes, ceilingBytes));
+if (in.readBoolean("is stamped")) { state.sequences().setStamped(); }
         }
         CatalogCodec.read(in, version, state.catalog(), logTimeMillis);
         boolean isCatalog = state.group() == GroupState.CATALOG_GROUP;

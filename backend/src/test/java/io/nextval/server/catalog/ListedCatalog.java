@@ -1,5 +1,7 @@
 package io.nextval.server.catalog;
 
+import io.nextval.server.state.Holdings;
+
 import io.nextval.server.catalog.run.CatalogSource;
 import io.nextval.server.catalog.run.CatalogState;
 import io.nextval.server.catalog.run.NodeRow;
@@ -76,7 +78,7 @@ final class ListedCatalog implements CatalogSource {
                         0,
                         List.of(),
                         0,
-                        0),
+                        0, Holdings.NONE),
                 group);
     }
 

@@ -51,7 +51,7 @@ class SizingDocTest {
                 about(accounts / (ACCOUNT + HeapBytes.PREPAID_REASON)),
                 about(accounts / ACCOUNT),
                 about(
-                        new MemoryBudget(plan.heapBytes(), data, plan.sideBytes(GROUPS))
+                        new MemoryBudget(plan.heapBytes(), data, plan.sideBytes(GROUPS), data)
                                 .clientsMax()));
     }
 

@@ -1,5 +1,7 @@
 package io.nextval.server.page;
 
+import io.nextval.server.state.Holdings;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.catalog.run.Actor;
@@ -30,7 +32,7 @@ final class SequenceDataTest {
         return new Row(
                 new SequenceInfo(
                         last, schema, name, hundred, last, true, 0, null, owner, List.of(), drawn,
-                        drawn),
+                        drawn, Holdings.NONE),
                 1);
     }
 

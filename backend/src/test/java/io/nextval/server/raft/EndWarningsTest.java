@@ -1,5 +1,7 @@
 package io.nextval.server.raft;
 
+import io.nextval.server.state.Holdings;
+
 import static io.nextval.server.state.Requests.bounded;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +93,6 @@ class EndWarningsTest {
     private static SequenceInfo info(
             String name, SequenceDefinition definition, long lastValue, long drawn) {
         return new SequenceInfo(
-                1, "shop", name, definition, lastValue, true, 0, null, 0, List.of(), drawn, drawn);
+                1, "shop", name, definition, lastValue, true, 0, null, 0, List.of(), drawn, drawn, Holdings.NONE);
     }
 }

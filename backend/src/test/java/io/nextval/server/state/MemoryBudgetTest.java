@@ -1,5 +1,7 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.SetBudget;
+
 import static io.nextval.server.state.Requests.call;
 import static io.nextval.server.state.Requests.createSequence;
 import static io.nextval.server.state.Requests.dropSequence;
@@ -55,7 +57,7 @@ class MemoryBudgetTest {
     }
 
     private void budget(long dataBytes) {
-        one(state, new Command.SetBudget(1, dataBytes, SIDE_BYTES));
+        one(state, new SetBudget(1, dataBytes, SIDE_BYTES, dataBytes));
     }
 
     private static Command numberFor(String sequence, String key) {
@@ -128,7 +130,7 @@ class MemoryBudgetTest {
 
     @Test
     void expiredKeysMakeRoomWithTheNextBudget() {
-        one(state, 100_000, new Command.SetBudget(1, state.memory().dataBytes(), SIDE_BYTES));
+        one(state, 100_000, new SetBudget(1, state.memory().dataBytes(), SIDE_BYTES, 0));
 
         assertThat(state.keyCount()).isZero();
         assertThat(one(state, numberFor("invoices", "new"))).isInstanceOf(Answer.Granted.class);

@@ -1,5 +1,11 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetQuota;
+
 import io.nextval.server.command.Command;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -39,5 +45,37 @@ final class RandomAccounts {
         }
         String reason = random.nextInt(3) == 0 ? "reason " + random.nextInt(2) : null;
         return new Command.EndNumbers(ticket, schema, name, numbers, reason);
+    }
+
+    /** Commands that skip numbers, restore accounts or set quotas. */
+    static Command.Ticketed later(Ticket ticket, String schema, String name, SplittableRandom random) {
+        return switch (random.nextInt(5)) {
+            case 0 -> new SetQuota(ticket, schema, name, random.nextLong(-1, 9), random.nextBoolean() ? null : (Long) random.nextLong(-1, 30));
+            case 1, 2 -> new Advance(ticket, schema, name, random.nextInt(-40, 40), "moved");
+            default -> new RestoreAccounts(ticket, schema, name, new AccountBatch(random.nextInt(5) == 0, entries(random)).pack().get(0));
+        };
+    }
+
+    private static List<AccountEntry> entries(SplittableRandom random) {
+        List<AccountEntry> entries = new ArrayList<>();
+        long step = random.nextInt(1, 3) * (random.nextBoolean() ? 1L : -1L);
+        long number = step * random.nextInt(12);
+        for (int left = random.nextInt(1, 4); left > 0; left--) {
+            String key = "key " + random.nextInt(12);
+            String user = "user" + random.nextInt(3);
+            long last = number + step * random.nextInt(4);
+            AccountEntry entry =
+                    switch (random.nextInt(7)) {
+                        case 0 -> AccountEntry.margin(number, "restored");
+                        case 1 -> AccountEntry.forgotten(number);
+                        case 2 -> new AccountEntry(AccountEntry.Kind.SKIPPED, number, last, step, 5, user, "", 5, user, "lost");
+                        case 3 -> new AccountEntry(AccountEntry.Kind.OPEN, number, number, 0, 9, user, key, 0, "", "");
+                        case 4 -> new AccountEntry(AccountEntry.Kind.VOID, number, number, 0, 9, "", "", 3, user, "no");
+                        default -> AccountEntry.stored(number, key);
+                    };
+            entries.add(entry);
+            number = entry.last() + step * random.nextInt(1, 3);
+        }
+        return entries;
     }
 }

@@ -74,12 +74,12 @@ final class AccountCallReader {
     private AccountCall call(Function function, String label, SqlCall call, int position)
             throws SqlException {
         List<SqlNode> operands = call.getOperandList();
-        boolean isVoid = function == Function.VOID;
-        int given = operands.size() - 1 - (isVoid ? 1 : 0);
+        boolean hasReason = function == Function.VOID || (function == Function.ADVANCE && operands.size() == 3);
+int given = operands.size() - 1 - (hasReason ? 1 : 0);
         boolean right =
                 switch (function) {
                     case SETTLED -> given == 0;
-                    case FORGET -> given == 1;
+                    case FORGET, ADVANCE -> given == 1;
                     case SETTLE, VOID -> given >= 1;
                 };
         if (!right || call.getFunctionQuantifier() != null) {
@@ -105,11 +105,11 @@ final class AccountCallReader {
                 label,
                 expressions.sequence(operands.get(0), function.rule(), function.hint()),
                 numbers,
-                isVoid ? reason(operands.get(operands.size() - 1)) : null,
+                hasReason ? reason(function, operands.get(operands.size() - 1)) : null,
                 source.parameterCount());
     }
 
-    private Expression reason(SqlNode operand) throws SqlException {
+    private Expression reason(Function function, SqlNode operand) throws SqlException {
         Expression reason = expressions.read(operand);
         while (reason instanceof Expression.Cast cast && cast.typeName().equals("text")) {
             reason = cast.operand();
@@ -119,7 +119,7 @@ final class AccountCallReader {
                         && literal.value() instanceof String)) {
             return reason;
         }
-        throw wrong(Function.VOID, Positions.of(operand, source));
+        throw wrong(function, Positions.of(operand, source));
     }
 
     private static SqlException wrong(Function function, int position) {

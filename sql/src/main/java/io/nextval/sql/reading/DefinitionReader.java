@@ -1,5 +1,10 @@
 package io.nextval.sql.reading;
 
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AlterSequenceQuota;
+import java.util.HashMap;
+import java.util.Map;
+
 import io.nextval.sql.Errors;
 import io.nextval.sql.ExpressionText;
 import io.nextval.sql.Identifier;
@@ -130,11 +135,43 @@ final class DefinitionReader {
         if (tokens.accept("ADD", "KEYS")) {
             String packed = tokens.string();
             tokens.expectEnd();
-            return new AddKeys(name, packed);
-        }
+            return new AddKeys(name, packed); }
+if (tokens.accept("ADD", "ACCOUNTS")) { String packed = tokens.string(); tokens.expectEnd(); return new AddAccounts(name, packed); }
+if (tokens.accept("QUOTA")) {
+if (ifExists) { throw Errors.notSupported("IF EXISTS with QUOTA", position); }
+return quota(name);
+}
         OptionsReader options = new OptionsReader(tokens, true);
         SequenceOptions said = options.read();
         return new AlterSequence(name, ifExists, said, options.restart());
+    }
+
+    private Statement quota(QualifiedName name) throws SqlException {
+        Map<String, Long> limits = new HashMap<>();
+        do {
+            int position = tokens.position();
+            String what = tokens.expect("KEYS", "ACCOUNTS");
+            if (limits.put(what, limit()) != null) {
+                throw Errors.error(SqlState.SYNTAX_ERROR, "conflicting or redundant options", "", position);
+            }
+        } while (tokens.acceptSymbol(',') || !tokens.atEnd());
+        return new AlterSequenceQuota(name, limits.get("KEYS"), limits.get("ACCOUNTS"));
+    }
+
+    private long limit() throws SqlException {
+        if (tokens.accept("DEFAULT")) {
+            return AlterSequenceQuota.DEFAULT;
+        } else if (tokens.accept("UNLIMITED")) {
+            return AlterSequenceQuota.UNLIMITED;
+        }
+        int position = tokens.position();
+        String number = tokens.number();
+        if (number == null) {
+            throw tokens.unexpected("expected a count, DEFAULT or UNLIMITED", "DEFAULT", "UNLIMITED");
+        } else if (number.startsWith("-")) {
+            throw Errors.error("22023", "a quota cannot be negative", "write a count, DEFAULT or UNLIMITED", position);
+        }
+        return Numbers.bigint(number, position);
     }
 
     /** ALTER TABLE … OWNER TO, which is for sequences too; there is nothing else to alter. */

@@ -10,7 +10,7 @@ import java.util.Locale;
  *
  * @param label of its column
  * @param numbers {@link Expression.Literal} or {@link Expression.Parameter}, bigint
- * @param reason of {@link Function#VOID}, text, else null
+ * @param reason text; of {@link Function#VOID}, and perhaps of {@link Function#ADVANCE}, else null
  */
 public record AccountCall(
         Function function,
@@ -35,9 +35,11 @@ public record AccountCall(
         SETTLED("settled takes the name of a sequence", "'name'"),
 
         /** Forgets the accounts of all numbers up to this one. */
-        FORGET("forget takes the name of a sequence and the last number to forget", "'name', 17");
+        FORGET("forget takes the name of a sequence and the last number to forget", "'name', 17"),
+/** Moves the sequence forward past a number, and never back; it need not keep accounts. */
+ADVANCE("advance takes the name of a sequence, a number and perhaps a reason", "'name', 1000");
 
-        private final String rule;
+private final String rule;
         private final String example;
 
         Function(String rule, String example) {

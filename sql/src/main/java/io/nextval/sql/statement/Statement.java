@@ -10,7 +10,7 @@ import io.nextval.sql.StatementText;
  */
 public sealed interface Statement
         permits AccountCall,
-                AddHost,
+                AddAccounts, AddHost,
                 AddKeys,
                 AlterSequence,
                 AlterSequenceOwner,
@@ -30,7 +30,7 @@ public sealed interface Statement
                 Select,
                 Session,
                 SetConfig,
-                SetReplicas,
+                AlterSequenceQuota, SetReplicas,
                 Show,
                 ShowKeys,
                 ShowVariable,

@@ -105,7 +105,8 @@ public enum CatalogView {
             Fill.NUMBERS,
             "sequence_schema text, sequence_name text, number int8, state text, key text,"
                     + " drawn_by text, drawn_at timestamptz, ended_by text, ended_at timestamptz,"
-                    + " reason text"),
+                    + " reason text, last_number int8, count int8"),
+SEQUENCE_USAGE("nextval", Fill.SEQUENCES, "schema text, name text, keys int8, keys_quota text, accounts int8, accounts_quota text," + " forgotten_up_to int8"),
     GRANTS(
             "nextval",
             Fill.ALL,
@@ -223,7 +224,7 @@ public enum CatalogView {
     public int sequenceColumn() {
         return switch (this) {
             case SEQUENCES -> 1;
-            case PG_SEQUENCES, NEXTVAL_SEQUENCES -> 0;
+            case PG_SEQUENCES, NEXTVAL_SEQUENCES, SEQUENCE_USAGE -> 0;
             default -> -1;
         };
     }

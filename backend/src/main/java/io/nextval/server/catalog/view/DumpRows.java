@@ -1,5 +1,8 @@
 package io.nextval.server.catalog.view;
 
+import io.nextval.server.state.Quota;
+import io.nextval.sql.statement.AlterSequenceQuota;
+
 import io.nextval.server.catalog.run.CatalogState;
 import io.nextval.server.catalog.run.Execution;
 import io.nextval.server.catalog.run.SequenceRow;
@@ -123,7 +126,9 @@ public final class DumpRows {
             }
         }
         grant(more, target, grants);
-        if (info.comment() != null) {
+        Quota quota = info.holdings().quota();
+if (!quota.equals(Quota.DEFAULTS)) { more.add(new AlterSequenceQuota(name, quota.keys(), quota.accounts())); }
+if (info.comment() != null) {
             more.add(new CommentOnSequence(name, info.comment()));
         }
         return row(

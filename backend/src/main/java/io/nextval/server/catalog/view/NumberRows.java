@@ -1,5 +1,7 @@
 package io.nextval.server.catalog.view;
 
+import java.util.Objects;
+
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.catalog.run.Execution;
 import io.nextval.server.catalog.run.NumberChoice;
@@ -30,6 +32,7 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
     private final Iterator<SequenceAccounts> sequences;
     private final Map<Long, String> users = new HashMap<>();
     private @Nullable SequenceInfo sequence;
+private @Nullable AccountList list;
     private Iterator<Account> accounts = Collections.emptyIterator();
     private long left;
 
@@ -59,9 +62,10 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
             AccountList all = next.accounts();
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
             sequence = next.sequence();
+list = all;
             accounts =
                     all.between(choice.least(), choice.greatest(), choice.openOnly(), latestFirst);
-            left = choice.most();
+            left = choice.byTime() && !all.inTimeOrder() ? Long.MAX_VALUE : choice.most();
         }
         return true;
     }
@@ -79,16 +83,16 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
             account.state().word(),
             account.key(),
             user(account.drawer()),
-            Instant.ofEpochMilli(account.drawnMillis()),
+            time(account.drawnMillis()),
             ended ? user(account.ender()) : null,
-            ended ? Instant.ofEpochMilli(account.endedMillis()) : null,
-            account.reason()
-        };
-    }
+            time(account.endedMillis()),
+            account.reason(), account.last(), account.count() }; }
+
+private static @Nullable Instant time(long millis) { return millis == 0 ? null : Instant.ofEpochMilli(millis); }
 
     /** The user's name, null if nobody had logged in. */
-    private @Nullable String user(long id) {
-        return id == Actor.NOBODY
+    private @Nullable String user(long id) { if (id < 0) { return Objects.requireNonNull(list).restoredUser(id); }
+return id == Actor.NOBODY
                 ? null
                 : users.computeIfAbsent(
                         id, user -> run.snapshot().catalog().userName(user, run.session()));

@@ -137,7 +137,7 @@ public final class Recovery {
             Move move = Move.of(now, replay.furthest(now), margin);
             // Not by setval, which would forget the numbers of its keys.
             Answer answer =
-                    group.state().moveOn(now.fullName(), move.to().value(), move.to().ended());
+                    group.moveOn(now.fullName(), move.to(), "margin of nextval recover");
             if (!(answer instanceof Answer.Granted)) {
                 throw new IllegalStateException(move.name() + " can not be moved on: " + answer);
             }

@@ -12,13 +12,13 @@ import java.nio.charset.StandardCharsets;
  * say, and not on how well that is packed. Stateless.
  */
 final class AccountBytes {
-    /** For each number; its texts come on top. */
+    /** For each number, and twice for a range; its texts come on top. */
     static final int EACH = 16;
 
     private AccountBytes() {}
 
     static int of(Account account) {
-        return EACH + of(account.key()) + of(account.reason());
+        return (account.span() == null ? EACH : 2 * EACH) + of(account.key()) + of(account.reason());
     }
 
     static int of(@Nullable String text) {

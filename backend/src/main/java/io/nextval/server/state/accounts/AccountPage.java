@@ -19,7 +19,7 @@ final class AccountPage {
     private static final int ACCOUNTS_MIN = 8;
 
     /** An {@link Account} and the reference to it. */
-    private static final int OBJECT_BYTES = 68;
+    private static final int OBJECT_BYTES = 76;
 
     /** That of {@link Accounts} which may change the page; all others copy it. */
     final Object owner;
@@ -62,7 +62,7 @@ final class AccountPage {
         this.form = form;
         count = accounts.length;
         first = accounts[0].number();
-        last = accounts[count - 1].number();
+        last = accounts[count - 1].last();
         for (Account account : accounts) {
             open += account.open() ? 1 : 0;
             bytes += AccountBytes.of(account);
@@ -139,25 +139,31 @@ final class AccountPage {
         form = accounts();
     }
 
-    void add(Account account) {
+    /** Puts an account before the one at this index, or at the end; the page is not full. */
+    void insert(int index, Account account) {
         Account[] now = (Account[]) form;
         if (count == now.length) {
             now = Arrays.copyOf(now, Math.min(Math.max(2 * count, ACCOUNTS_MIN), ACCOUNTS_MAX));
             form = now;
         }
-        now[count] = account;
-        first = count == 0 ? account.number() : first;
-        last = account.number();
+        System.arraycopy(now, index, now, index + 1, count - index);
         count++;
-        open++;
-        bytes += AccountBytes.of(account);
+        place(now, index, account);
     }
 
-    /** An open number has ended. */
-    void end(int index, Account ended) {
+    /** Puts an account in the place of another. */
+    void set(int index, Account account) {
         Account[] now = (Account[]) form;
-        bytes += AccountBytes.of(ended) - AccountBytes.of(now[index]);
-        open--;
-        now[index] = ended;
+        open -= now[index].open() ? 1 : 0;
+        bytes -= AccountBytes.of(now[index]);
+        place(now, index, account);
+    }
+
+    private void place(Account[] now, int index, Account account) {
+        now[index] = account;
+        open += account.open() ? 1 : 0;
+        bytes += AccountBytes.of(account);
+        first = now[0].number();
+        last = now[count - 1].last();
     }
 }

@@ -1,5 +1,11 @@
 package io.nextval.server.state.accounts;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import io.nextval.server.state.Account;
 import io.nextval.server.state.AccountList;
 import io.nextval.server.state.BrokenStateException;
@@ -16,7 +22,7 @@ import java.util.Iterator;
  *
  * <p>A sequence that keeps accounts never goes back, so the order of the draws is that of the
  * numbers, upwards or downwards. So the numbers are found by halves, and once all up to a number
- * have ended, nothing is ever open before it again: {@link #settled} only moves on.
+ * have ended, no draw opens one before it: {@link #settled} only moves on. Only a restore adds accounts in between.
  */
 public final class Accounts implements AccountList {
     /** What came of the wish to settle a number or to make it void. */
@@ -25,11 +31,16 @@ public final class Accounts implements AccountList {
         /** It was said before, in the same words. */
         SAID_BEFORE,
         CONTRADICTED,
+        /** It is in a skipped range, which would be split. */
+        SKIPPED,
         UNKNOWN,
         FORGOTTEN
     }
 
-    private final boolean downwards;
+    /** How many names of users the restored accounts of one sequence may have. */
+public static final int RESTORED_USERS_MAX = 100_000;
+
+private final boolean downwards;
     private @Nullable AccountPage[] pages = {};
     private int pageCount;
 
@@ -41,6 +52,16 @@ public final class Accounts implements AccountList {
 
     /** The last number whose account was forgotten, null if none was. */
     private @Nullable Long forgotten;
+
+/** Never changed in place; the id of a name is minus one minus its index. */
+private List<String> restoredUsers = List.of();
+
+private long count;
+private long bytes;
+private long open;
+
+/** The latest time of a draw while {@link #inTimeOrder} holds, else -1. Not replicated. */
+private long latestMillis;
 
     /**
      * @param downwards whether the numbers fall
@@ -56,6 +77,11 @@ public final class Accounts implements AccountList {
         copy.pageCount = pageCount;
         copy.firstOpen = firstOpen;
         copy.forgotten = forgotten;
+copy.restoredUsers = restoredUsers;
+copy.count = count;
+copy.bytes = bytes;
+copy.open = open;
+copy.latestMillis = latestMillis;
         return copy;
     }
 
@@ -64,7 +90,40 @@ public final class Accounts implements AccountList {
         return downwards;
     }
 
-    /** The last number that was drawn, null if there is none. */
+    @Override
+public boolean inTimeOrder() { return latestMillis >= 0; }
+
+private void noteTime(long drawnMillis) {
+latestMillis = latestMillis < 0 || drawnMillis < Math.max(1, latestMillis) ? -1 : drawnMillis;
+}
+
+@Override
+public String restoredUser(long id) { return restoredUsers.get((int) (-1 - id)); }
+
+public List<String> restoredUsers() { return restoredUsers; }
+
+/** Gives these names the next ids. */
+public void addRestoredUsers(Collection<String> names, AccountBook book) {
+if (!names.isEmpty()) {
+restoredUsers = Stream.concat(restoredUsers.stream(), names.stream()).toList();
+took(0, names.stream().mapToLong(HeapBytes::text).sum(), 0, book);
+}
+}
+
+private void took(long accounts, long moreBytes, long opened, AccountBook book) {
+count += accounts;
+bytes += moreBytes;
+open += opened;
+book.take(moreBytes);
+book.opened(opened);
+}
+
+/** Whether the number lies between the first and the last account, both included. */
+public boolean spans(long number) {
+return pageCount > 0 && !before(number, page(0).first()) && !before(page(pageCount - 1).last(), number);
+}
+
+/** The last number that was drawn or skipped, null if there is none. */
     public @Nullable Long last() {
         return pageCount == 0 ? forgotten : (Long) page(pageCount - 1).last();
     }
@@ -77,11 +136,7 @@ public final class Accounts implements AccountList {
         if (firstOpen == pageCount) {
             return last();
         }
-        Account[] accounts = page(firstOpen).accounts();
-        int open = indexOfOpen(accounts);
-        if (open > 0) {
-            return accounts[open - 1].number();
-        }
+        Account[] accounts = page(firstOpen).accounts(); int index = indexOfOpen(accounts); if (index > 0) { return accounts[index - 1].last(); }
         return firstOpen == 0 ? forgotten : (Long) page(firstOpen - 1).last();
     }
 
@@ -103,29 +158,28 @@ public final class Accounts implements AccountList {
     }
 
     /** Opens the accounts of numbers that were just drawn. */
-    public void drawn(
-            long first,
-            long count,
-            long increment,
-            @Nullable String key,
-            long nowMillis,
-            AccountBook book) {
+    public void drawn(long first, long drawn, long increment, @Nullable String key, AccountBook book) {
         long number = first;
         AccountPage page = null;
-        for (long i = 0; i < count; i++) {
+        for (long i = 0; i < drawn; i++) {
             if (page == null || page.count() == AccountPage.ACCOUNTS_MAX) {
                 page = pageToAdd(book);
             }
-            page.add(Account.drawn(number, nowMillis, book.user(), key));
+            page.insert(page.count(), Account.drawn(number, book.wallMillis(), book.user(), key));
             number += increment;
         }
-        book.take(count * (AccountBytes.EACH + AccountBytes.of(key)));
-        book.opened(count);
+        noteTime(book.wallMillis());
+        took(drawn, bytesOf(drawn, key), drawn, book);
+    }
+
+    /** What an account counts toward the memory budget. */
+    public static long heapBytesOf(Account account) {
+        return AccountBytes.of(account) + (account.open() ? HeapBytes.PREPAID_REASON : 0L);
     }
 
     /** What the accounts of numbers that are about to be drawn will count for the limit. */
-    public static long bytesOf(long count, @Nullable String key) {
-        return Math.multiplyExact(count, AccountBytes.EACH + AccountBytes.of(key));
+    public static long bytesOf(long drawn, @Nullable String key) {
+        return Math.multiplyExact(drawn, AccountBytes.EACH + AccountBytes.of(key));
     }
 
     private AccountPage pageToAdd(AccountBook book) {
@@ -154,8 +208,10 @@ public final class Accounts implements AccountList {
             firstOpen++;
         }
         add(page);
-        book.take(page.bytes());
-        book.opened(page.open());
+        for (Account account : accounts) {
+            noteTime(account.drawnMillis());
+        }
+        took(page.count(), page.bytes(), page.open(), book);
     }
 
     AccountPage page(int index) {
@@ -218,32 +274,50 @@ public final class Accounts implements AccountList {
         return high;
     }
 
-    private int indexOf(Account[] accounts, int count, long number) {
+    /** The index of the last account that does not begin after the number; -1 if all do. */
+    private int floor(Account[] accounts, int size, long number) {
         int low = 0;
-        int high = count - 1;
+        int high = size - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            long found = accounts[middle].number();
-            if (found == number) {
-                return middle;
-            } else if (before(number, found)) {
+            if (before(number, accounts[middle].number())) {
                 high = middle - 1;
             } else {
                 low = middle + 1;
             }
         }
-        return -1;
+        return high;
     }
 
-    /** The account of a number; null if there is none. */
+    /** The account of a number, or the skipped range around it; null if there is none. */
     public @Nullable Account find(long number) {
         int at = pageOf(number);
-        if (at < 0) {
+        if (at < 0 || before(page(at).last(), number)) {
             return null;
         }
         Account[] accounts = page(at).accounts();
-        int index = indexOf(accounts, page(at).count(), number);
-        return index < 0 ? null : accounts[index];
+        Account found = accounts[floor(accounts, page(at).count(), number)];
+        return before(found.last(), number) ? null : found;
+    }
+
+    /** The same, for a caller that looks at many neighbours: the page stays unpacked. */
+    public @Nullable Account find(long number, AccountBook book) {
+        int at = pageOf(number);
+        if (at >= 0 && !before(page(at).last(), number)) {
+            own(at, book);
+        }
+        return find(number);
+    }
+
+    /** Whether the number is at or before the last one whose account was forgotten. */
+    public boolean isForgotten(long number) {
+        return forgotten != null && !before(forgotten, number);
+    }
+
+    /** Whether a number is one of those that an account is about, and not between two of them. */
+    public static boolean isOf(Account account, long number) {
+        Account.Span span = account.span();
+        return span == null || new Grid(account.number(), span.step()).has(number);
     }
 
     @Override
@@ -265,9 +339,9 @@ public final class Accounts implements AccountList {
     public Ending ending(long number, @Nullable String reason) {
         Account account = find(number);
         if (account == null) {
-            return forgotten != null && !before(forgotten, number)
-                    ? Ending.FORGOTTEN
-                    : Ending.UNKNOWN;
+            return isForgotten(number) ? Ending.FORGOTTEN : Ending.UNKNOWN;
+        } else if (account.span() != null) {
+            return isOf(account, number) ? Ending.SKIPPED : Ending.UNKNOWN;
         } else if (account.open()) {
             return Ending.ENDED;
         }
@@ -278,28 +352,90 @@ public final class Accounts implements AccountList {
         return same ? Ending.SAID_BEFORE : Ending.CONTRADICTED;
     }
 
-    /** Settles an open number, or makes it void if there is a reason. */
-    public void end(long number, @Nullable String reason, long nowMillis, AccountBook book) {
-        int at = pageOf(number);
-        AccountPage page = own(at, book);
-        int index = indexOf(page.accounts(), page.count(), number);
-        int before = page.bytes();
-        page.end(index, page.accounts()[index].ended(reason, nowMillis, book.user()));
-        book.take(page.bytes() - before);
-        book.opened(-1);
+    /** Settles an open or skipped number, or makes it void if there is a reason. */
+    public void end(long number, @Nullable String reason, AccountBook book) {
+        Account found = Objects.requireNonNull(find(number, book));
+        Account drawn = found.open() ? found : Account.drawn(number, 0, 0, null);
+        put(drawn.ended(reason, book.wallMillis(), book.user()), book);
+    }
+
+    /**
+     * Puts an account at its place. One number replaces the account of that number, or is cut out of
+     * its skipped range. A range must not overlap any account.
+     */
+    public void put(Account account, AccountBook book) {
+        long number = account.number();
+        Account there = find(number, book);
+        if (there == null && isNew(number)) {
+            noteTime(account.drawnMillis());
+        } else if (there == null || there.drawnMillis() != account.drawnMillis()) {
+            latestMillis = -1;
+        }
+        Account.Span span = there == null ? null : there.span();
+        if (there != null && span != null && number != there.number()) {
+            place(there.part(there.number(), number - span.step()), book);
+        }
+        place(account, book);
+        if (there != null && span != null && number != span.last()) {
+            place(there.part(number + span.step(), span.last()), book);
+        }
+        skipEndedPages();
+    }
+
+    private void skipEndedPages() {
         while (firstOpen < pageCount && page(firstOpen).open() == 0) {
             firstOpen++;
         }
     }
 
-    /** Forgets the accounts of all numbers up to this one, which have ended; returns how many. */
+    /** Inserts an account, or replaces the one that begins with the same number. */
+    private void place(Account account, AccountBook book) {
+        int at = Math.max(0, pageOf(account.number()));
+        AccountPage page = pageCount == 0 ? pageToAdd(book) : own(at, book);
+        int index = floor(page.accounts(), page.count(), account.number());
+        if (index >= 0 && page.accounts()[index].number() == account.number()) {
+            Account old = page.accounts()[index];
+            took(-1, -AccountBytes.of(old), old.open() ? -1 : 0, book);
+            page.set(index, account);
+        } else if (page.count() < AccountPage.ACCOUNTS_MAX) {
+            page.insert(index + 1, account);
+        } else {
+            split(at, index + 1, account, book);
+        }
+        took(1, AccountBytes.of(account), account.open() ? 1 : 0, book);
+        if (account.open()) {
+            firstOpen = Math.min(firstOpen, at);
+        }
+    }
+
+    /** Inserts into a full page. The last page stays full, because accounts mostly come in order. */
+    private void split(int at, int index, Account account, AccountBook book) {
+        AccountPage full = page(at);
+        List<Account> all = new ArrayList<>(Arrays.asList(full.accounts()));
+        all.add(index, account);
+        int kept = at == pageCount - 1 ? Math.max(index, all.size() / 2) : all.size() / 2;
+        Account[] left = all.subList(0, kept).toArray(new Account[0]);
+        Account[] right = all.subList(kept, all.size()).toArray(new Account[0]);
+        full.replaced = true;
+        add(full);
+        System.arraycopy(pages, at + 1, pages, at + 2, pageCount - at - 2);
+        pages[at] = new AccountPage(owner, left, left);
+        pages[at + 1] = new AccountPage(owner, right, right);
+        firstOpen += firstOpen > at ? 1 : 0;
+        book.unpacked(page(at));
+        book.unpacked(page(at + 1));
+    }
+
+    /**
+     * Forgets the accounts of all numbers up to this one, which have ended; returns how many. A
+     * skipped range that reaches beyond the number stays whole.
+     */
     public long forget(long upTo, AccountBook book) {
-        long gone = 0;
+        long countBefore = count;
         int pagesGone = 0;
         while (pagesGone < pageCount && !before(upTo, page(pagesGone).last())) {
             AccountPage page = page(pagesGone);
-            gone += page.count();
-            book.take(-page.bytes());
+            took(-page.count(), -page.bytes(), 0, book);
             page.replaced = true;
             forgotten = page.last();
             pagesGone++;
@@ -308,58 +444,60 @@ public final class Accounts implements AccountList {
         firstOpen -= pagesGone;
         pages = Arrays.copyOfRange(pages, pagesGone, pagesGone + pageCount);
         if (pageCount > 0 && !before(upTo, page(0).first())) {
-            gone += forgetInFirst(upTo, book);
+            forgetInFirst(upTo, book);
         }
-        return gone;
+        return countBefore - count;
     }
 
-    private int forgetInFirst(long upTo, AccountBook book) {
+    private void forgetInFirst(long upTo, AccountBook book) {
         AccountPage page = page(0);
         Account[] accounts = page.accounts();
         int gone = 0;
-        while (!before(upTo, accounts[gone].number())) {
+        while (!before(upTo, accounts[gone].last())) {
             gone++;
         }
-        forgotten = accounts[gone - 1].number();
+        if (gone == 0) {
+            return;
+        }
+        forgotten = accounts[gone - 1].last();
         Account[] rest = Arrays.copyOfRange(accounts, gone, page.count());
         AccountPage left = new AccountPage(owner, rest, rest);
         page.replaced = true;
         pages[0] = left;
-        book.take(left.bytes() - page.bytes());
+        took(-gone, left.bytes() - page.bytes(), 0, book);
         book.unpacked(left);
-        return gone;
+    }
+
+    /** Takes over how far a backup had forgotten, unless there are accounts up to there. */
+    public void restoreForgotten(long upTo) {
+        if (!isForgotten(upTo) && (pageCount == 0 || before(upTo, page(0).first()))) {
+            forgotten = upTo;
+        }
+    }
+
+    /** How many accounts there are; a skipped range is one. */
+    public long count() {
+        return count;
     }
 
     /** What all accounts count together for the limit of the group. */
     public long bytes() {
-        long bytes = 0;
-        for (int i = 0; i < pageCount; i++) {
-            bytes += page(i).bytes();
-        }
         return bytes;
     }
 
     /** The same with what open numbers have reserved, see {@link AccountBook#heapBytes}. */
     public long heapBytes() {
-        return bytes() + open() * HeapBytes.PREPAID_REASON;
-    }
-
-    private long open() {
-        long open = 0;
-        for (int i = firstOpen; i < pageCount; i++) {
-            open += page(i).open();
-        }
-        return open;
+        return bytes + open * HeapBytes.PREPAID_REASON;
     }
 
     /** Takes all accounts out of the book; the sequence keeps them no more. */
     public void close(AccountBook book) {
-        book.take(-bytes());
-        book.opened(-open());
+        book.take(-bytes);
+        book.opened(-open);
     }
 
     /** The last number whose account was forgotten, null if none was. */
-    @Nullable Long forgotten() {
+    public @Nullable Long forgotten() {
         return forgotten;
     }
 

@@ -20,10 +20,14 @@ import java.util.Arrays;
  * accounts := n | first number | runs of the distance to the number before | time of the first draw
  *           | time since the draw before, of each but the first… | runs of drawers | runs of states
  *           | time from draw to end, of each that ended… | runs of enders, of those
- *           | runs of whether there is a key | keys… | reasons of those that are void…
+ *           | runs of whether there is a key | keys… | reasons of those that have one…
+ *           | (last number, step) of each skipped range…
  * runs     := (value zigzag, how often)… until all have one
  * text     := how many bytes it begins with as the text before | n, the other bytes
  * </pre>
+ *
+ * <p>The distances between times are zigzag, because a wall clock can go back. Snapshots before
+ * version 9 have log times there, which are read in the same way and then discarded.
  *
  * <p>What repeats takes next to nothing in this form, and it is the same on every node, which can
  * not be said of what a JVM's deflater makes.
@@ -44,18 +48,22 @@ final class PackedAccounts {
         runs(out, count - 1, i -> accounts[i + 1].number() - accounts[i].number());
         out.writeUnsigned(accounts[0].drawnMillis());
         for (int i = 1; i < count; i++) {
-            out.writeUnsigned(accounts[i].drawnMillis() - accounts[i - 1].drawnMillis());
+            out.writeSigned(accounts[i].drawnMillis() - accounts[i - 1].drawnMillis());
         }
         runs(out, count, i -> accounts[i].drawer());
         runs(out, count, i -> accounts[i].state().code());
         Account[] ended = ended(accounts, count);
         for (Account account : ended) {
-            out.writeUnsigned(account.endedMillis() - account.drawnMillis());
+            out.writeSigned(account.endedMillis() - account.drawnMillis());
         }
         runs(out, ended.length, i -> ended[i].ender());
         runs(out, count, i -> accounts[i].key() == null ? 0 : 1);
         texts(out, accounts, count, Account::key);
         texts(out, ended, ended.length, Account::reason);
+for (Account account : ended) {
+Account.Span span = account.span();
+if (span != null) { out.writeSigned(span.last()); out.writeSigned(span.step()); }
+}
         return out.toByteArray();
     }
 
@@ -121,10 +129,8 @@ final class PackedAccounts {
             numbers[i] = numbers[i - 1] + steps[i - 1];
         }
         long[] drawn = new long[count];
-        for (int i = 0; i < count; i++) {
-            long time = in.readUpTo(Long.MAX_VALUE, "time of a draw");
-            drawn[i] = i == 0 ? time : later(in, drawn[i - 1], time);
-        }
+        drawn[0] = in.readUpTo(Long.MAX_VALUE, "time of a draw");
+for (int i = 1; i < count; i++) { drawn[i] = drawn[i - 1] + in.readSigned("time of a draw"); }
         long[] drawers = users(in, count);
         long[] states = runs(in, count, "state of a number");
         return new Rest(in, numbers, drawn, drawers, states).read();
@@ -132,7 +138,7 @@ final class PackedAccounts {
 
     /** What depends on the states. */
     private static final class Rest {
-        private static final State[] STATES = {State.OPEN, State.SETTLED, State.VOID};
+        private static final State[] STATES = {State.OPEN, State.SETTLED, State.VOID, State.SKIPPED};
 
         private final ByteReader in;
         private final long[] numbers;
@@ -155,15 +161,14 @@ final class PackedAccounts {
             for (int i = 0; i < count; i++) {
                 in.require(states[i] >= 0 && states[i] < STATES.length, "an unknown state");
                 if (states[i] != State.OPEN.code()) {
-                    long time = in.readUpTo(Long.MAX_VALUE, "time of an end");
-                    ended[i] = later(in, drawn[i], time);
+                    ended[i] = drawn[i] + in.readSigned("time of an end");
                     endedCount++;
                 }
             }
             long[] enders = users(in, endedCount);
             long[] named = runs(in, count, "whether there is a key");
             @Nullable String[] keys = texts(i -> named[i] == 1, "key");
-            @Nullable String[] reasons = texts(i -> states[i] == State.VOID.code(), "reason");
+            @Nullable String[] reasons = texts(i -> states[i] >= State.VOID.code(), "reason");
             Account[] accounts = new Account[count];
             int end = 0;
             for (int i = 0; i < count; i++) {
@@ -177,7 +182,8 @@ final class PackedAccounts {
                                 state,
                                 ended[i],
                                 state == State.OPEN ? 0 : enders[end++],
-                                reasons[i]);
+                                reasons[i],
+state == State.SKIPPED ? new Account.Span(in.readSigned("last number"), in.readSigned("step")) : null);
             }
             return accounts;
         }
@@ -205,15 +211,12 @@ final class PackedAccounts {
         }
     }
 
-    private static long later(ByteReader in, long before, long by) {
-        in.require(before + by >= 0, "a time out of bounds");
-        return before + by;
-    }
+    
 
     private static long[] users(ByteReader in, int count) {
         long[] users = runs(in, count, "user");
         for (long user : users) {
-            in.require(user >= 0 && user <= Privileges.USER_ID_MAX, "an impossible user");
+            in.require(user >= -Accounts.RESTORED_USERS_MAX && user <= Privileges.USER_ID_MAX, "an impossible user");
         }
         return users;
     }

@@ -61,7 +61,10 @@ public final class KeyTable {
 
     /** Whether an entry is of no use any more. */
     interface Useless {
-        boolean test(long mark);
+        boolean test(long value, long mark);
+
+/** An entry for which {@link #test} held was removed. */
+default void removed(long mark) {}
     }
 
     private static final class Page {
@@ -240,7 +243,7 @@ public final class KeyTable {
             Page page = old.pages[i];
             size -= page.size;
             for (int at = 0; at < page.size * LONGS; at += LONGS) {
-                if (!useless.test(page.longs[at + 3])) {
+                if (useless.test(page.longs[at + 2], page.longs[at + 3])) { useless.removed(page.longs[at + 3]); } else {
                     if (count == 0 || pages[count - 1].size == SWEPT_ENTRIES) {
                         pages[count++] = new Page(new long[SWEPT_ENTRIES * LONGS], 0, stamp);
                     }
@@ -259,7 +262,7 @@ public final class KeyTable {
         for (int i = 0; i < segment.count; i++) {
             Page page = segment.pages[i];
             for (int at = 3; at < page.size * LONGS; at += LONGS) {
-                if (useless.test(page.longs[at])) {
+                if (useless.test(page.longs[at - 1], page.longs[at])) {
                     return true;
                 }
             }

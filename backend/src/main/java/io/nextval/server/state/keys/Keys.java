@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * sweep takes what is left. So does it with keys that were kept for long enough; those are not
  * found any more even before it comes by.
  *
+ * <p>A key whose number has an account does not expire, and a sequence with accounts keeps its
+ * history through setval and RESTART, because it only goes forward.
+ *
  * <p>The sweep goes through the table in steps of log time, a segment a second, and at most one for
  * an entry of the log. If room gets scarce it does not wait for the second. Where it stands is part
  * of the state.
@@ -29,6 +32,12 @@ public final class Keys {
     public interface Owners {
         /** For how many seconds keys of this history are kept; -1 if it has ended. */
         long keepSeconds(int history);
+
+        /** Whether the number has an account, so that its key does not expire. */
+        boolean hasAccount(int history, long number);
+
+        /** The table has so many more keys of this history, or fewer. */
+        void counted(int history, int more);
     }
 
     private final KeyTable table = new KeyTable();
@@ -42,21 +51,35 @@ public final class Keys {
 
     private long sweptAt;
 
-    // What the sweep asks for each entry; most of them are of one history.
-    private long nowSeconds;
-    private int askedHistory;
-    private long askedKeepSeconds;
-
     public Keys(Owners owners) {
         this.owners = owners;
     }
 
-    /** The number that the key got in this history, if it is still kept. */
-    public @Nullable Long find(KeyId id, long keepSeconds, long nowMillis) {
-        KeyTable.Kept kept = table.find(id);
-        return kept == null || isOver(kept.mark(), keepSeconds, nowMillis / 1_000)
-                ? null
-                : (Long) kept.value();
+    /** The number that the key with this hash got in a history, if it is still kept. */
+    public @Nullable Long find(KeyId hash, int history, long nowMillis) {
+        KeyTable.Kept kept = history == 0 ? null : table.find(hash.in(history));
+        return kept == null || isExpired(kept.value(), kept.mark(), nowMillis) ? null : (Long) kept.value();
+    }
+
+    /** Whether an entry is kept no longer, so that it only waits for the sweep. */
+    public boolean isExpired(long number, long mark, long nowMillis) {
+        return isExpired(number, mark, owners.keepSeconds(historyOf(mark)), nowMillis);
+    }
+
+    /** Log time in the mark is rounded down, so a key is never kept for less than was said. */
+    private boolean isExpired(long number, long mark, long keepSeconds, long nowMillis) {
+        return keepSeconds < 0
+                || (nowMillis / 1_000 - secondsOf(mark) > keepSeconds && !owners.hasAccount(historyOf(mark), number));
+    }
+
+    /** How many keys of a history are still kept. Reads the whole table. */
+    public long countKept(int history, long nowMillis) {
+        long keepSeconds = owners.keepSeconds(history);
+        long[] kept = {0};
+        table.look(0, KeyTable.SEGMENTS, (high, low, number, mark) -> {
+            if (historyOf(mark) == history && !isExpired(number, mark, keepSeconds, nowMillis)) { kept[0]++; }
+        });
+        return kept[0];
     }
 
     /** Whether there is no room for so many keys. */
@@ -64,8 +87,12 @@ public final class Keys {
         return table.size() + more > StateLimits.KEYS_PER_GROUP_MAX;
     }
 
-    public void put(KeyId id, int history, long number, long nowMillis) {
-        table.put(id.high(), id.low(), number, mark(history, nowMillis / 1_000));
+    /** Gives the key with this hash its number, as of a log time. */
+    public void put(KeyId hash, int history, long number, long atMillis) {
+        KeyId id = hash.in(history);
+        int before = table.size();
+        table.put(id.high(), id.low(), number, mark(history, atMillis / 1_000));
+        owners.counted(history, table.size() - before);
     }
 
     /**
@@ -103,25 +130,50 @@ public final class Keys {
         }
     }
 
+    /** As {@link #sweepAhead}, once in a second at most: expired keys may be filling a quota. */
+    public void sweepForQuota(long nowMillis) {
+        long due = nowMillis / SWEEP_MILLIS;
+        if (sweptAt <= due) {
+            sweepAhead(nowMillis);
+            sweptAt = due + 1;
+        }
+    }
+
     private void sweepNext(long nowMillis) {
         sweptSegment = (sweptSegment + 1) % KeyTable.SEGMENTS;
-        nowSeconds = nowMillis / 1_000;
-        askedHistory = 0;
-        table.sweep(sweptSegment, this::isUseless);
+        table.sweep(sweptSegment, new Sweep(nowMillis));
     }
 
-    private boolean isUseless(long mark) {
-        int history = historyOf(mark);
-        if (history != askedHistory) {
-            askedHistory = history;
-            askedKeepSeconds = owners.keepSeconds(history);
+    /** Remembers the history of the entry before; most entries are of one. */
+    private final class Sweep implements KeyTable.Useless {
+        private final long nowMillis;
+        private int history;
+        private long keepSeconds;
+
+        Sweep(long nowMillis) {
+            this.nowMillis = nowMillis;
         }
-        return askedKeepSeconds < 0 || isOver(mark, askedKeepSeconds, nowSeconds);
+
+        @Override
+        public boolean test(long number, long mark) {
+            if (historyOf(mark) != history) {
+                history = historyOf(mark);
+                keepSeconds = owners.keepSeconds(history);
+            }
+            return isExpired(number, mark, keepSeconds, nowMillis);
+        }
+
+        @Override
+        public void removed(long mark) {
+            if (keepSeconds >= 0) {
+                owners.counted(history, -1);
+            }
+        }
     }
 
-    /** Log time in the mark is rounded down, so a key is never kept for less than was said. */
-    private static boolean isOver(long mark, long keepSeconds, long nowSeconds) {
-        return nowSeconds - secondsOf(mark) > keepSeconds;
+    /** Tells the owners of an entry that was read from a snapshot. */
+    void restored(long mark) {
+        owners.counted(historyOf(mark), 1);
     }
 
     static long mark(int history, long seconds) {

@@ -1,5 +1,8 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.Account;
+import io.nextval.server.state.NoticeText;
+
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.Refusals;
@@ -25,7 +28,7 @@ final class AccountAnswers {
                 WRONG_VALUE,
                 "number " + number + " was not drawn from " + shown(name),
                 "It is not among the numbers that were drawn since it keeps accounts.",
-                "nextval.numbers shows them.");
+                "nextval.numbers shows them; nextval reconcile adds earlier ones.");
     }
 
     static Answer forgotten(SequenceName name, long number) {
@@ -50,7 +53,7 @@ final class AccountAnswers {
                         WRONG_STATE,
                         "number " + number + " of " + shown(name) + " is void",
                         "The reason that was given: " + reason,
-                        "Draw another number.");
+                        "Draw another number, with a new key if you use number_for.");
     }
 
     static Answer stillOpen(SequenceName name, long number) {
@@ -64,7 +67,7 @@ final class AccountAnswers {
     static Answer wouldGoBack(SequenceName name, @Nullable Long last) {
         return Refusals.rejected(
                 WRONG_STATE,
-                shown(name) + " keeps accounts, so it can not go back: " + last + " was drawn",
+                shown(name) + " keeps accounts, so it can not go back: " + last + " was drawn or skipped",
                 "No number may have two accounts.",
                 "Go on behind "
                         + last
@@ -81,19 +84,21 @@ final class AccountAnswers {
                         + shown(name)
                         + ", which keeps accounts, gives at once",
                 "The limit is " + StateLimits.ACCOUNTS_PER_DRAW_MAX + '.',
-                "Draw them in several statements, or skip numbers by setval.");
+                "Draw them in several statements, or skip numbers with advance.");
     }
 
-    static Answer full(Sequence sequence) {
+    static Answer full() {
         return Refusals.rejected(
                 LIMIT_EXCEEDED,
-                "there is no room for more accounts: all of a group may take "
-                        + StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX
-                        + " bytes",
+                "there is no room for more accounts: all of a group may take " + StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX + " bytes",
                 "Nothing was done.",
-                "Forget the accounts of old numbers, as in SELECT forget('"
-                        + sequence.name().display().replace("'", "''")
-                        + "', 4711).");
+                "Ask an operator to free memory: nextval.sequence_usage shows what each sequence holds.");
+    }
+
+    static NoticeText voidKey(SequenceName name, Account account) {
+        return new NoticeText(
+                Answer.VOID_KEY,
+                "the key has number " + account.number() + " of " + shown(name) + ", which is void (" + account.reason() + "); use a new key for a new number");
     }
 
     static Answer reasonTooLong() {
@@ -103,6 +108,6 @@ final class AccountAnswers {
                 "Nothing was changed.",
                 "Give a reason of at most "
                         + HeapBytes.PREPAID_REASON
-                        + " bytes, which always fits, or forget old accounts first.");
+                        + " bytes, which always fits.");
     }
 }

@@ -1,5 +1,9 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.RestoreAccounts;
+import java.util.Objects;
+
 import io.nextval.server.command.Command;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
@@ -40,35 +44,38 @@ public final class AccountCommands {
             return AccountAnswers.tooManyAtOnce(sequence.name(), count);
         }
         long bytes = Accounts.bytesOf(count, key);
-        if (!table.memory().budget().isSet()) {
-            return table.accountBook().hasRoom(bytes) ? null : AccountAnswers.full(sequence);
+        if (!table.memory().budget().isSet()) { return table.accountBook().hasRoom(bytes) ? Quotas.refusal(table, sequence, 0, count, bytes) : AccountAnswers.full(); }
+        return noRoom(table, sequence, key == null ? 0 : 1, count, bytes + count * HeapBytes.PREPAID_REASON);
+    }
+
+    /** Why there is no room for so many more keys, and accounts of so many bytes; or null. */
+    static @Nullable Answer noRoom(SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
+        Answer refusal = beyondLimits(table, keys, bytes);
+        return refusal != null ? refusal : Quotas.refusal(table, sequence, keys, accounts, bytes);
+    }
+
+    /** The same whatever the quota is. */
+    static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
+        if (bytes > 0 && table.accountBook().heapBytes() + bytes > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
+            return AccountAnswers.full();
+        } else if (table.keys().isFull(keys)) {
+            return SequenceRefusals.tooManyKeys();
         }
-        bytes += count * HeapBytes.PREPAID_REASON;
-        if (table.accountBook().heapBytes() + bytes > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
-            return AccountAnswers.full(sequence);
-        }
-        return table.memory().hasRoom(bytes + (key == null ? 0 : HeapBytes.KEY))
-                ? null
-                : Refusals.noMemory("more accounts");
+        return table.memory().hasRoom(bytes + (long) keys * HeapBytes.KEY) ? null : Refusals.noMemory("more accounts");
     }
 
     /** Opens the accounts of what was drawn. */
-    static void drawn(
-            Sequence sequence,
-            Answer answer,
-            @Nullable String key,
-            long nowMillis,
-            AccountBook book) {
+    static void drawn(Sequence sequence, Answer answer, @Nullable String key, AccountBook book) {
         Accounts accounts = sequence.accounts();
         if (accounts != null && answer instanceof Answer.Granted drawn) {
-            accounts.drawn(drawn.first(), drawn.count(), drawn.increment(), key, nowMillis, book);
+            accounts.drawn(drawn.first(), drawn.count(), drawn.increment(), key, book);
         }
     }
 
     /**
      * Settles numbers or makes them void, all of them or none; answers how many were still open.
      */
-    public Answer end(Command.EndNumbers command, Caller caller, long nowMillis) {
+    public Answer end(Command.EndNumbers command, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -85,23 +92,26 @@ public final class AccountCommands {
             return Refusals.noAccounts(name);
         }
         String reason = command.reason();
-        for (long number : command.numbers()) {
-            Answer refusal = refusal(accounts, name, number, reason);
-            if (refusal != null) {
-                return refusal;
-            }
-        }
+        long splits = 0;
+long splitBytes = 0;
+for (long number : command.numbers()) {
+Accounts.Ending ending = accounts.ending(number, reason);
+Answer refusal = refusal(ending, accounts, name, number);
+if (refusal != null) { return refusal; }
+else if (ending == Accounts.Ending.SKIPPED) {
+splits++;
+splitBytes += Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number))) + Accounts.bytesOf(1, reason);
+}
+}
         AccountBook book = table.accountBook();
         Answer noRoom =
                 reason == null ? null : noRoom(sequence, accounts, command.numbers(), reason);
-        if (noRoom != null) {
-            return noRoom;
-        }
+        if (noRoom == null && splits > 0) { noRoom = noRoom(table, sequence, 0, 2 * splits, splitBytes); }
+if (noRoom != null) { return noRoom; }
         long ended = 0;
         for (long number : command.numbers()) {
             // The same number may be named twice.
-            if (accounts.ending(number, reason) == Accounts.Ending.ENDED) {
-                accounts.end(number, reason, nowMillis, book);
+            if (accounts.ending(number, reason) != Accounts.Ending.SAID_BEFORE) { accounts.end(number, reason, book);
                 ended++;
             }
         }
@@ -119,12 +129,12 @@ public final class AccountCommands {
         if (!budget.isSet()) {
             return book.hasRoom(Accounts.bytesOf(numbers.size(), reason))
                     ? null
-                    : AccountAnswers.full(sequence);
+                    : AccountAnswers.full();
         }
         long unpaid =
                 (long) reason.getBytes(StandardCharsets.UTF_8).length - HeapBytes.PREPAID_REASON;
-        long reserve = budget.reasonReserveBytes();
-        if (unpaid <= 0 || fits(unpaid * numbers.size() - reserve)) {
+        
+        if (unpaid <= 0 || fits(sequence, unpaid * numbers.size())) {
             return null;
         }
         long open =
@@ -132,20 +142,19 @@ public final class AccountCommands {
                         .distinct()
                         .filter(number -> accounts.ending(number, reason) == Accounts.Ending.ENDED)
                         .count();
-        return open == 0 || fits(unpaid * open - reserve) ? null : AccountAnswers.reasonTooLong();
+        return open == 0 || fits(sequence, unpaid * open) ? null : AccountAnswers.reasonTooLong();
     }
 
-    /** Whether both limits hold after a change by so many bytes, which may be negative. */
-    private boolean fits(long more) {
-        return table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
+    /** Whether the limits and their reserve hold so many more bytes of reasons. */
+private boolean fits(Sequence sequence, long bytes) {
+long more = bytes - table.memory().budget().reasonReserveBytes();
+return Quotas.allowsReasons(table, sequence, bytes) && table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
                 && table.accountBook().heapBytes() + more
                         <= StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
     }
 
     private static @Nullable Answer refusal(
-            Accounts accounts, SequenceName name, long number, @Nullable String reason) {
-        return switch (accounts.ending(number, reason)) {
-            case ENDED, SAID_BEFORE -> null;
+            Accounts.Ending ending, Accounts accounts, SequenceName name, long number) { return switch (ending) { case ENDED, SKIPPED, SAID_BEFORE -> null;
             case UNKNOWN -> AccountAnswers.notDrawn(name, number);
             case FORGOTTEN -> AccountAnswers.forgotten(name, number);
             case CONTRADICTED -> {
@@ -180,5 +189,20 @@ public final class AccountCommands {
         }
         long forgotten = accounts.forget(upTo, table.accountBook());
         return new Answer.Granted(sequence.id(), forgotten, 1, 0, null);
+    }
+
+    /** Adds accounts of a backup, or the numbers that an application has stored. */
+    public Answer add(RestoreAccounts command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        return table.change(
+                name,
+                sequence -> {
+                    if (!caller.unchecked()) {
+                        return Refusals.superusersOnly("add accounts");
+                    } else if (sequence.accounts() == null) {
+                        return Refusals.noAccounts(name);
+                    }
+                    return new AccountRestore(table, sequence, nowMillis).add(AccountBatch.unpack(command.packed()));
+                });
     }
 }

@@ -135,10 +135,11 @@ public final class DatabaseCommands {
             }
         }
         Answer answer = commands.setValue(set, caller, nowMillis);
-        if (answer instanceof Answer.Held held) {
-            return new Answer.Held(held.untilLogMillis(), Answers.DONE);
-        }
-        return answer instanceof Answer.Granted ? Answers.DONE : answer;
+        return answer instanceof Answer.Held held ? new Answer.Held(held.untilLogMillis(), withoutValue(held.answer())) : withoutValue(answer); }
+
+private static Answer withoutValue(Answer answer) {
+if (answer instanceof Answer.Warned warned) { return new Answer.Done(List.of(warned.warning())); }
+return answer instanceof Answer.Granted ? Answers.DONE : answer;
     }
 
     private Answer drop(Command.DropSequence drop, String database, Caller caller, long nowMillis) {

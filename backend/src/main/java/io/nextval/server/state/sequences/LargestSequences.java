@@ -15,27 +15,12 @@ import java.util.Map;
 /**
  * Finds the sequences of a group that use most memory. Made by the applying thread; {@link #find}
  * is for any one thread.
- *
- * <p>Keys are not counted by sequence, but their hashes spread them evenly over the segments of the
- * table, so some segments are a fair sample.
  */
 public final class LargestSequences {
-    private static final int SAMPLED_KEYS = 16_384;
-
     private final PagedTable.View<Sequence> sequences;
-    private final Map<Integer, Integer> sampledByHistory = new HashMap<>();
-    private final int sampledSegments;
 
     public LargestSequences(SequenceTable table) {
         sequences = table.view();
-        KeyTable keys = table.keys().table();
-        long wanted = (long) KeyTable.SEGMENTS * SAMPLED_KEYS / Math.max(keys.size(), SAMPLED_KEYS);
-        sampledSegments = (int) Math.max(1, wanted);
-        keys.look(
-                0,
-                sampledSegments,
-                (high, low, value, mark) ->
-                        sampledByHistory.merge(Keys.historyOf(mark), 1, Integer::sum));
     }
 
     /** At most {@code count} sequences, the largest first. */
@@ -54,13 +39,10 @@ public final class LargestSequences {
         return found;
     }
 
-    private long bytes(Sequence sequence) {
-        long sampled = sampledByHistory.getOrDefault(sequence.keyHistory(), 0);
-        Accounts accounts = sequence.accounts();
-        return HeapBytes.sequence(sequence.name(), accounts != null)
+    private static long bytes(Sequence sequence) {
+        return HeapBytes.sequence(sequence.name(), sequence.accounts() != null)
                 + HeapBytes.text(sequence.comment())
                 + (long) sequence.access().grants().size() * HeapBytes.GRANT
-                + sampled * KeyTable.SEGMENTS / sampledSegments * HeapBytes.KEY
-                + (accounts == null ? 0 : accounts.heapBytes());
+                + Quotas.bytes(sequence);
     }
 }

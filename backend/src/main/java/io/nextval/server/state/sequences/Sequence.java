@@ -1,5 +1,9 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.Holdings;
+import io.nextval.server.state.Quota;
+import io.nextval.server.state.accounts.Grid;
+
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.Holds;
@@ -62,6 +66,11 @@ public final class Sequence implements Cloneable {
 
     /** The number of the history that its keys belong to; 0 while it has none. */
     private int keyHistory;
+
+/** How many entries of the table of keys belong to that history. Not in snapshots. */
+private int keyCount;
+
+private Quota quota = Quota.DEFAULTS;
 
     /** Null before the first draw that was counted. */
     private @Nullable RecentDraws draws;
@@ -158,9 +167,17 @@ public final class Sequence implements Cloneable {
         return keyHistory;
     }
 
-    void setKeyHistory(int history) {
-        keyHistory = history;
-    }
+    void setKeyHistory(int history) { keyHistory = history; keyCount = 0; }
+
+int keyCount() { return keyCount; }
+
+void countKeys(int more) { keyCount += more; }
+
+long accountCount() { return accounts == null ? 0 : accounts.count(); }
+
+Quota quota() { return quota; }
+
+void setQuota(Quota to) { quota = to; }
 
     int stamp() {
         return stamp;
@@ -206,6 +223,8 @@ public final class Sequence implements Cloneable {
             altered.accounts = accounts;
         }
         altered.keyHistory = keyHistory;
+altered.keyCount = keyCount;
+altered.quota = quota;
         return altered;
     }
 
@@ -222,18 +241,24 @@ public final class Sequence implements Cloneable {
         return increment < 0 ? number > lastValue : number < lastValue;
     }
 
-    /** Puts the sequence at this value. */
-    public Answer set(long value, boolean called) {
+    /** The numbers that are still to come in this run; null if there are none. */
+@Nullable Grid ahead() {
+return !isCalled ? new Grid(lastValue, increment) : stepsFrom(lastValue) == 0 ? null : new Grid(lastValue + increment, increment);
+}
+
+/** Why the sequence cannot be put at this value; null if it can. */
+@Nullable Answer refusalToSet(long value, boolean called) {
         if (value < definition.minValue() || value > definition.maxValue()) {
-            return SequenceRefusals.setOutOfBounds(name.name(), value, definition);
+            return SequenceRefusals.outOfBounds("setval", name.name(), value, definition);
         }
         if (accounts != null && !accounts.goOn(value, called)) {
             return AccountAnswers.wouldGoBack(name, accounts.last());
         }
-        lastValue = value;
-        isCalled = called;
-        epoch++;
-        return new Answer.Granted(id, value, 1, 0, null);
+        return null; }
+
+/** Puts the sequence at a value that {@link #refusalToSet} allows. */
+Answer.Granted set(long value, boolean called) {
+lastValue = value; isCalled = called; epoch++; return new Answer.Granted(id, value, 1, 0, null);
     }
 
     /** What became of its numbers; null if it keeps no accounts. */
@@ -277,7 +302,10 @@ public final class Sequence implements Cloneable {
                 access.owner(),
                 access.grants(),
                 draws == null ? 0 : draws.inLastHour(nowMillis),
-                draws == null ? 0 : draws.inLastDay(nowMillis));
+                draws == null ? 0 : draws.inLastDay(nowMillis), holdings()); }
+
+private Holdings holdings() {
+return keyCount == 0 && accounts == null && quota.equals(Quota.DEFAULTS) ? Holdings.NONE : new Holdings(keyCount, accountCount(), accounts == null ? null : accounts.forgotten(), quota);
     }
 
     /**

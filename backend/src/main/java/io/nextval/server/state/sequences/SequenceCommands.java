@@ -1,5 +1,12 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.SetQuota;
+import io.nextval.server.state.Account;
+import io.nextval.server.state.Holdings;
+import io.nextval.server.state.accounts.Grid;
+import java.util.Objects;
+
 import io.nextval.server.command.Command;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.command.Privileges;
@@ -74,97 +81,9 @@ public final class SequenceCommands {
     }
 
     /**
-     * The number of a key: the one that it got in this history of the sequence, or else the next.
-     */
-    public Answer numberFor(Command.NumberFor command, long nowMillis) {
-        SequenceName name = new SequenceName(command.schema(), command.name());
-        Answer answer = table.unavailableToDraw(name);
-        if (answer != null) {
-            return answer;
-        }
-        Caller caller = Caller.of(command);
-        Sequence sequence = table.find(name);
-        if (sequence == null) {
-            return Refusals.unknownRelation(name);
-        } else if (!caller.may(DRAW, sequence.access())) {
-            return AccessRefusals.denied(shown(sequence));
-        }
-        Keys keys = table.keys();
-        KeyId hash = KeyId.hash(command.key());
-        int history = sequence.keyHistory();
-        if (history != 0) {
-            long keepSeconds = sequence.definition().keepKeysSeconds();
-            Long known = keys.find(hash.in(history), keepSeconds, nowMillis);
-            if (known != null) {
-                return new Answer.Granted(sequence.id(), known, 1, 0, null);
-            }
-        }
-        if (command.known() || keys.isFull(1)) {
-            return SequenceRefusals.tooManyKeys();
-        }
-        if (!table.memory().hasRoom(HeapBytes.KEY)) {
-            return Refusals.noMemory("another key");
-        }
-        Answer drawn = draw(sequence, 1, true, caller, nowMillis, command.key());
-        if (drawn instanceof Answer.Rejected) {
-            return drawn;
-        }
-        history = historyOf(sequence);
-        long number = sequence.lastValue();
-        keys.put(hash.in(history), history, number, nowMillis);
-        return new Answer.Granted(
-                sequence.id(), number, 1, sequence.definition().increment(), null);
-    }
-
-    private int historyOf(Sequence sequence) {
-        if (sequence.keyHistory() == 0) {
-            table.beginKeys(sequence, table.keys().nextHistory());
-        }
-        return sequence.keyHistory();
-    }
-
-    /**
-     * Keys of a dump. One whose number the sequence is still to give is left out: it was drawn
-     * after the sequence was written down.
-     */
-    public Answer addKeys(Command.AddKeys command, Caller caller, long nowMillis) {
-        SequenceName name = new SequenceName(command.schema(), command.name());
-        Answer answer = table.unavailable(name);
-        if (answer != null) {
-            return answer;
-        }
-        Sequence sequence = table.find(name);
-        if (sequence == null) {
-            return Answers.relationDoesNotExist(name); // dropped while the dump was written
-        } else if (!caller.owns(sequence.access())) {
-            return AccessRefusals.mustOwn(shown(sequence));
-        }
-        Keys keys = table.keys();
-        ByteBuffer packed = PackedKeys.read(command.packed());
-        if (keys.isFull(packed.remaining() / PackedKeys.KEY_BYTES)) {
-            return SequenceRefusals.tooManyKeys();
-        }
-        if (!table.memory()
-                .hasRoom((long) packed.remaining() / PackedKeys.KEY_BYTES * HeapBytes.KEY)) {
-            return Refusals.noMemory("more keys");
-        }
-        int history = historyOf(sequence);
-        long keepSeconds = sequence.definition().keepKeysSeconds();
-        while (packed.hasRemaining()) {
-            KeyId id = new KeyId(packed.getLong(), packed.getLong()).in(history);
-            long number = packed.getLong();
-            long atMillis = nowMillis - Math.max(0, packed.getInt()) * 1_000L;
-            if (sequence.isBehind(number) && keys.find(id, keepSeconds, nowMillis) == null) {
-                keys.put(id, history, number, atMillis);
-            }
-        }
-        return Answers.DONE;
-    }
-
-    /**
      * @param key what the account of the number says that it was drawn for; null for nothing
      */
-    private Answer draw(
+    Answer draw(
             Sequence sequence,
             long count,
             boolean atomic,
@@ -181,7 +100,7 @@ public final class SequenceCommands {
         }
         long before = sequence.lastValue();
         Answer answer = sequence.draw(count, atomic, table.hour());
-        AccountCommands.drawn(sequence, answer, key, nowMillis, book);
+        AccountCommands.drawn(sequence, answer, key, book);
         if (sequence.nearsEnd()) {
             moved(sequence, before, nowMillis);
         }
@@ -278,8 +197,12 @@ public final class SequenceCommands {
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn(shown(sequence));
         }
-        table.remove(sequence, nowMillis);
-        return Holds.hold(sequence.blockUntilMillis(), nowMillis, Answers.DONE);
+        NoticeText loss = loss(sequence, sequence.keyCount(), sequence.accountCount());
+table.remove(sequence, nowMillis);
+return Holds.hold(sequence.blockUntilMillis(), nowMillis, loss == null ? Answers.DONE : new Answer.Done(List.of(loss))); }
+
+private @Nullable NoticeText loss(Sequence sequence, long keys, long accounts) {
+return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + '"', keys, accounts) : null;
     }
 
     public Answer alter(Command.AlterSequence command, Caller caller, long nowMillis) {
@@ -312,47 +235,130 @@ public final class SequenceCommands {
                 && !table.memory().hasRoom(HeapBytes.ACCOUNT_LIST)) {
             return Refusals.noMemory("more accounts");
         }
-        int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
-        Sequence altered = sequence.altered(to);
-        if (command.restart()) {
-            table.endKeys(altered);
+        Answer noRoom =
+                command.restart() && to.definition().accounts()
+                        ? Skips.recordIfBegun(table, sequence, to.lastValue(), false, "RESTART")
+                        : null;
+        if (noRoom != null) {
+            return noRoom;
         }
-        table.replace(sequence, altered);
-        if (accounts != altered.accounts()) {
-            table.close(accounts);
+        List<NoticeText> notices = new ArrayList<>();
+        NoticeText loss = apply(sequence, to, command.restart(), nowMillis);
+        if (loss != null) {
+            notices.add(loss);
         }
-        table.endings().moved(altered, markBefore, nowMillis);
         SequenceDefinition definition = to.definition();
         boolean said = command.options().ordered() != null || command.options().cache() != null;
-        return Holds.hold(
-                sequence.blockUntilMillis(),
-                nowMillis,
-                said && definition.ordered() && definition.cache() > 1
-                        ? new Answer.Done(List.of(Answers.servedStrictly(name, definition.cache())))
-                        : Answers.DONE);
+        if (said && definition.ordered() && definition.cache() > 1) {
+            notices.add(Answers.servedStrictly(name, definition.cache()));
+        }
+        return Holds.hold(sequence.blockUntilMillis(), nowMillis, notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
+    }
+
+    /** Alters the sequence, and returns the warning about what that has forgotten, if anything. */
+    private @Nullable NoticeText apply(Sequence sequence, Alteration to, boolean restart, long nowMillis) {
+        int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
+        Sequence altered = sequence.altered(to);
+        long accounts = sequence.accountCount() - altered.accountCount();
+        boolean endsKeys = restart && !keepsKeys(altered);
+        boolean expiresKeys =
+                !endsKeys
+                        && sequence.keyCount() > 0
+                        && (accounts > 0 || to.definition().keepKeysSeconds() < sequence.definition().keepKeysSeconds());
+        long keys = endsKeys ? sequence.keyCount() : expiresKeys ? table.keys().countKept(sequence.keyHistory(), nowMillis) : 0;
+        if (endsKeys) {
+            table.keyOwners().end(altered);
+        }
+        table.replace(sequence, altered);
+        if (sequence.accounts() != altered.accounts()) {
+            table.close(sequence.accounts());
+        }
+        table.endings().moved(altered, markBefore, nowMillis);
+        keys -= expiresKeys ? table.keys().countKept(altered.keyHistory(), nowMillis) : 0;
+        return loss(sequence, Math.max(0, keys), accounts);
+    }
+
+    /** A sequence that has an account only goes forward, so no kept number comes again. */
+    private boolean keepsKeys(Sequence sequence) {
+        Accounts accounts = sequence.accounts();
+        return table.stamped() && accounts != null && accounts.last() != null;
     }
 
     public Answer setValue(Command.SetValue command, Caller caller, long nowMillis) {
-        SequenceName name = new SequenceName(command.schema(), command.name());
-        Answer answer = table.unavailable(name);
-        if (answer != null) {
-            return answer;
+        return table.change(
+                new SequenceName(command.schema(), command.name()),
+                sequence -> caller.may(Privileges.UPDATE, sequence.access())
+                                ? set(sequence, command.value(), command.called(), nowMillis)
+                                : AccessRefusals.denied(shown(sequence)));
+    }
+
+    private Answer set(Sequence sequence, long value, boolean called, long nowMillis) {
+        Answer refusal = sequence.refusalToSet(value, called);
+        if (refusal == null) {
+            refusal = Skips.recordIfBegun(table, sequence, value, called, "setval");
         }
-        Sequence sequence = table.find(name);
-        if (sequence == null) {
-            return Refusals.unknownRelation(name);
-        } else if (!caller.may(Privileges.UPDATE, sequence.access())) {
-            return AccessRefusals.denied(shown(sequence));
+        if (refusal != null) {
+            return refusal;
         }
         long before = sequence.lastValue();
-        Answer set = sequence.set(command.value(), command.called());
-        if (!(set instanceof Answer.Rejected)) {
-            table.endKeys(sequence);
+        Answer.Granted set = sequence.set(value, called);
+        NoticeText loss = null;
+        if (!keepsKeys(sequence)) {
+            loss = loss(sequence, sequence.keyCount(), 0);
+            table.keyOwners().end(sequence);
         }
         moved(sequence, before, nowMillis);
-        return set instanceof Answer.Rejected
-                ? set
-                : Holds.hold(sequence.blockUntilMillis(), nowMillis, set);
+        return Holds.hold(sequence.blockUntilMillis(), nowMillis, loss == null ? set : new Answer.Warned(set, loss));
+    }
+
+    /** Answers with the last value afterwards, or with none if nothing was drawn or skipped yet. */
+    public Answer advance(Advance command, Caller caller, long nowMillis) {
+        return table.change(
+                new SequenceName(command.schema(), command.name()),
+                sequence -> caller.may(Privileges.UPDATE, sequence.access())
+                                ? advance(sequence, command.value(), command.reason(), nowMillis)
+                                : AccessRefusals.denied(shown(sequence)));
+    }
+
+    private Answer advance(Sequence sequence, long value, String reason, long nowMillis) {
+        SequenceDefinition definition = sequence.definition();
+        if (definition.increment() > 0 ? value > definition.maxValue() : value < definition.minValue()) {
+            return SequenceRefusals.outOfBounds("advance", sequence.name().name(), value, definition);
+        }
+        Grid ahead = sequence.ahead();
+        Long last = ahead == null ? null : ahead.upTo(value);
+        if (last != null) {
+            Answer refusal = Skips.record(table, sequence, last, true, reason);
+            if (refusal != null) {
+                return refusal;
+            }
+            long before = sequence.lastValue();
+            sequence.set(last, true);
+            moved(sequence, before, nowMillis);
+        }
+        // Held even if it did not move: a driver's block may have values before this one.
+        return Holds.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                sequence.isCalled() ? new Answer.Granted(sequence.id(), sequence.lastValue(), 1, 0, null) : Answers.DONE);
+    }
+
+    /** Moves a sequence for a recovery, which keeps its keys and needs no room. */
+    public Answer moveOn(Sequence sequence, long value, boolean called, String reason) {
+        Answer refusal = sequence.refusalToSet(value, called);
+        if (refusal != null) {
+            return refusal;
+        }
+        table.accountBook().askedBy(0);
+        Account range = Skips.range(table, sequence, value, called, reason);
+        if (range != null) {
+            Objects.requireNonNull(sequence.accounts()).put(range, table.accountBook());
+        }
+        return sequence.set(value, called);
+    }
+
+    public Answer setQuota(SetQuota command, Caller caller) {
+        return Quotas.set(table, command, caller);
     }
 
     public Answer comment(Command.CommentSequence command, Caller caller) {

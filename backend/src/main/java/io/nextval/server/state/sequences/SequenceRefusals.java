@@ -49,10 +49,10 @@ final class SequenceRefusals {
                 "Give it the definition that it has there.");
     }
 
-    static Answer setOutOfBounds(String name, long value, SequenceDefinition d) {
+    static Answer outOfBounds(String function, String name, long value, SequenceDefinition d) {
         return Refusals.rejected(
                 "22003",
-                "setval: value "
+                function + ": value "
                         + value
                         + " is out of bounds for sequence \""
                         + name
@@ -85,9 +85,9 @@ final class SequenceRefusals {
     static Answer tooManyKeys() {
         return Refusals.rejected(
                 "54000",
-                "there is no room for another key: a node keeps "
+                "there is no room for another key: a group keeps "
                         + StateLimits.KEYS_PER_GROUP_MAX
-                        + ", or fewer if its heap is full",
+                        + ", or fewer if a heap is full",
                 "No number was drawn. Keys that have a number still get it.",
                 "Keep keys for a shorter time, as in ALTER SEQUENCE … KEEP KEYS '7 days', or use"
                         + " nextval.");

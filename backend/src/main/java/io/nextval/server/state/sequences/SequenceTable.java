@@ -1,5 +1,7 @@
 package io.nextval.server.state.sequences;
 
+import java.util.function.Function;
+
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.Answer;
@@ -62,10 +64,9 @@ public final class SequenceTable {
     private final AccountBook accountBook = new AccountBook();
     private final TableMemory memory = new TableMemory(this);
 
-    /** The sequences that have keys, by the numbers of their histories. */
-    private final PagedTable<Long> keyOwners = new PagedTable<>();
-
-    private final Keys keys = new Keys(this::keepKeysSeconds);
+    private final KeyOwners keyOwners = new KeyOwners(this);
+    private final Keys keys = new Keys(keyOwners);
+    private volatile boolean stamped;
 
     /** Sequences with an option that came after the first release. */
     private int laterOptions;
@@ -131,7 +132,7 @@ public final class SequenceTable {
         if (byName.remove(name) != sequence || !byId.remove(sequence.id())) {
             throw new BrokenStateException("sequence " + name + " is not known by name and id");
         }
-        endKeys(sequence);
+        keyOwners.end(sequence);
         memory.remove(sequence);
         laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
         commentBytes -= bytes(sequence.comment());
@@ -209,6 +210,16 @@ public final class SequenceTable {
             return Answers.MOVED;
         }
         return locks.covers(name) ? Answers.BUSY : null;
+    }
+
+    /** Runs a command on the sequence of this name, or says why it cannot run. */
+    Answer change(SequenceName name, Function<Sequence, Answer> command) {
+        Answer answer = unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = find(name);
+        return sequence == null ? Refusals.unknownRelation(name) : command.apply(sequence);
     }
 
     public Answer adopt(int firstSlot, int lastSlot, long entry) {
@@ -402,60 +413,23 @@ public final class SequenceTable {
         return keys;
     }
 
-    /** The keys that the sequence gets from now on belong to this history. */
-    boolean beginKeys(Sequence sequence, int history) {
-        sequence.setKeyHistory(history);
-        return !keyOwners.put(history, sequence.id());
+    /** Which sequence the keys belong to. */
+    public KeyOwners keyOwners() {
+        return keyOwners;
     }
 
-    /** The sequence's numbers begin anew, so its keys are forgotten. */
-    void endKeys(Sequence sequence) {
-        if (sequence.keyHistory() != 0) {
-            keyOwners.remove(sequence.keyHistory());
-            sequence.setKeyHistory(0);
-        }
+    /**
+     * Whether the log had an entry with the wall-clock time. From then on all replicas keep keys for
+     * their accounts, record skipped ranges and apply quotas; earlier entries are applied as the
+     * version that wrote them did. Any thread.
+     */
+    public boolean stamped() {
+        return stamped;
     }
 
-    private long keepKeysSeconds(int history) {
-        Long id = keyOwners.get(history);
-        Sequence owner = id == null ? null : look(id);
-        return owner == null ? -1 : owner.definition().keepKeysSeconds();
-    }
-
-    /** The keys of one part of the table, those of each sequence together. */
-    public List<DumpedKeys> dumpedKeys(int part, long nowMillis) {
-        Map<Integer, ByteWriter> byHistory = new TreeMap<>();
-        int segments = KeyTable.SEGMENTS / DumpedKeys.PARTS;
-        keys.table()
-                .look(
-                        part * segments,
-                        segments,
-                        (high, low, value, mark) -> {
-                            int history = Keys.historyOf(mark);
-                            ByteWriter out =
-                                    byHistory.computeIfAbsent(
-                                            history,
-                                            h -> new ByteWriter(1024, BrokenStateException::new));
-                            KeyId hash = new KeyId(high, low).in(history);
-                            out.writeFixedLong(hash.high());
-                            out.writeFixedLong(hash.low());
-                            out.writeFixedLong(value);
-                            long seconds = nowMillis / 1_000 - Keys.secondsOf(mark);
-                            out.writeFixedInt((int) Math.min(seconds, Integer.MAX_VALUE));
-                        });
-        List<DumpedKeys> dumped = new ArrayList<>();
-        int bytes = CommandLimits.ADDED_KEYS_MAX * PackedKeys.KEY_BYTES;
-        byHistory.forEach(
-                (history, packed) -> {
-                    Long id = keyOwners.get(history);
-                    Sequence owner = id == null ? null : look(id);
-                    for (int from = 0; owner != null && from < packed.size(); from += bytes) {
-                        int to = Math.min(packed.size(), from + bytes);
-                        String text = PackedKeys.write(packed.array(), from, to);
-                        dumped.add(new DumpedKeys(owner.name(), text));
-                    }
-                });
-        return dumped;
+    /** The log has its first such entry, or a snapshot says that it had one. */
+    public void setStamped() {
+        stamped = true;
     }
 
     /** Whether something in it came with keys and accounts. */

@@ -1,5 +1,7 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.Quota;
+
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.DefinitionCodec;
 import io.nextval.server.command.Privileges;
@@ -78,9 +80,13 @@ public final class SequenceTableCodec {
         if (version >= SnapshotFormat.WITH_KEYS) {
             out.writeUnsigned(sequence.keyHistory());
         }
-        if (sequence.accounts() != null) {
-            AccountsCodec.writeBefore(out, sequence.accounts());
-        }
+        if (version >= SnapshotFormat.WITH_BUDGET) { writeQuota(out, sequence.quota()); }
+if (sequence.accounts() != null) { AccountsCodec.writeBefore(out, version, sequence.accounts()); } }
+
+private static void writeQuota(ByteWriter out, Quota quota) {
+boolean set = !quota.equals(Quota.DEFAULTS);
+out.writeBoolean(set);
+if (set) { out.writeSigned(quota.keys()); out.writeSigned(quota.accounts()); }
     }
 
     /** What comes behind them. */
@@ -172,22 +178,22 @@ public final class SequenceTableCodec {
             if (version >= SnapshotFormat.WITH_KEYS) {
                 int history = (int) in.readUpTo(Integer.MAX_VALUE, "history of keys");
                 in.require(
-                        history == 0 || table.beginKeys(sequence, history),
+                        history == 0 || table.keyOwners().begin(sequence, history),
                         "a history of keys of two sequences,");
             }
-            if (sequence.accounts() != null) {
-                readAccounts(sequence, logTimeMillis);
-            }
+            if (version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("has a quota")) {
+Quota quota = new Quota(in.readSigned("quota of keys"), in.readSigned("quota of accounts"));
+in.require(Math.min(quota.keys(), quota.accounts()) >= Quota.DEFAULT && !quota.equals(Quota.DEFAULTS), "an impossible quota,");
+sequence.setQuota(quota);
+}
+if (sequence.accounts() != null) { readAccounts(sequence, version); }
         }
     }
 
-    private void readAccounts(Sequence sequence, long logTimeMillis) {
+    private void readAccounts(Sequence sequence, int version) {
         Accounts accounts =
                 AccountsCodec.read(
-                        in,
-                        sequence.definition().increment() < 0,
-                        logTimeMillis,
-                        table.accountBook());
+                        in, version, sequence.definition().increment() < 0, table.accountBook());
         in.require(
                 accounts.last() == null || accounts.goOn(sequence.lastValue(), sequence.isCalled()),
                 "accounts of numbers that are still to come,");

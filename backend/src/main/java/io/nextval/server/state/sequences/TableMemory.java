@@ -45,7 +45,13 @@ public final class TableMemory {
         return more <= 0 || dataBytes() + more <= budget.dataBytes();
     }
 
-    boolean isWithinBudget() {
+    /** The same once the group has got the memory that is free in the cluster. */
+boolean hasRoomEventually(long more) { return more <= freeBytes(); }
+
+/** What no group of the cluster uses of the budget; below 0 beyond it. */
+long freeBytes() { return budget.ceilingBytes() - dataBytes(); }
+
+boolean isWithinBudget() {
         return dataBytes() <= budget.dataBytes();
     }
 

@@ -1,5 +1,8 @@
 package io.nextval.server.state.accounts;
 
+import io.nextval.server.state.SnapshotFormat;
+import java.util.Arrays;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.Account;
@@ -42,14 +45,15 @@ class AccountsTest {
         List<Taken> taken = new ArrayList<>();
         long now = 1_000_000;
         for (int i = 0; i < 400; i++) {
-            now += random.nextInt(50);
+            now += random.nextInt(-10, 50);
+book.at(now);
             book.askedBy(random.nextInt(3) == 0 ? USER : 0);
             int does = random.nextInt(100);
             if (does < 30) {
                 long step = (1 + random.nextInt(3)) * (downwards ? -1L : 1L);
                 int count = random.nextInt(10) == 0 ? random.nextInt(1, 900) : 1;
                 String key = count == 1 && random.nextBoolean() ? "order ä" + next : null;
-                accounts.drawn(next, count, step, key, now, book);
+                accounts.drawn(next, count, step, key, book);
                 for (int n = 0; n < count; n++) {
                     model.add(Account.drawn(next, now, book.user(), key));
                     next += step;
@@ -71,7 +75,7 @@ class AccountsTest {
                 accounts = accounts.copy();
             } else if (does < 97) {
                 book = new AccountBook(1 + random.nextInt(4));
-                accounts = restore(snapshot(accounts), downwards, now, book);
+                accounts = restore(snapshot(accounts), downwards, book);
             }
             int ended = ended(model);
             assertThat(accounts.settled())
@@ -82,11 +86,56 @@ class AccountsTest {
                 .isEqualTo(accounts.bytes());
         check(accounts, model, random);
         byte[] snapshot = snapshot(accounts);
-        Accounts restored = restore(snapshot, downwards, now, new AccountBook());
+        Accounts restored = restore(snapshot, downwards, new AccountBook());
         check(restored, model, random);
         assertThat(snapshot(restored)).isEqualTo(snapshot);
         assertThat(restored.settled()).isEqualTo(accounts.settled());
         taken.forEach(t -> check(t.accounts(), t.expected(), random));
+    }
+
+    /** The model has one entry for each number, and knows nothing of ranges or pages. */
+    @Property(tries = 30)
+    void numbersAreCutOutOfSkippedRangesInAnyOrder(@ForAll long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        long step = random.nextInt(1, 4) * (random.nextBoolean() ? 1L : -1L);
+        int size = 3_000;
+        AccountBook book = new AccountBook(1 + random.nextInt(4));
+        Accounts accounts = new Accounts(step < 0);
+        accounts.put(Account.skipped(0, new Account.Span((size - 1) * step, step), 5, USER, "lost"), book);
+        Account.State[] model = new Account.State[size];
+        Arrays.fill(model, Account.State.SKIPPED);
+        List<Taken> taken = new ArrayList<>();
+        for (int i = 0; i < size; i++) {
+            int at = seed % 2 == 0 ? size - 1 - i : random.nextInt(size);
+            boolean open = model[at] == Account.State.SKIPPED && random.nextInt(200) == 0;
+            if (open) {
+                accounts.put(Account.drawn(at * step, 9, USER, "key " + at), book);
+            } else if (model[at] != Account.State.SETTLED) {
+                accounts.end(at * step, null, book);
+            }
+            model[at] = open ? Account.State.OPEN : Account.State.SETTLED;
+            if (random.nextInt(500) == 0) {
+                taken.add(new Taken(accounts, all(accounts.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false))));
+                accounts = accounts.copy();
+            }
+            int firstOpen = Arrays.asList(model).indexOf(Account.State.OPEN);
+            assertThat(accounts.settled()).isEqualTo(firstOpen == 0 ? null : (Long) (((firstOpen < 0 ? size : firstOpen) - 1) * step));
+        }
+
+        Accounts restored = restore(snapshot(accounts), step < 0, new AccountBook());
+        List<Account> rows = all(restored.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false));
+        List<Account.State> states = new ArrayList<>();
+        for (Account row : rows) {
+            assertThat(row.number()).isEqualTo(states.size() * step);
+            states.addAll(Collections.nCopies((int) row.count(), row.state()));
+        }
+        assertThat(states).isEqualTo(List.of(model));
+        assertThat(accounts.count()).isEqualTo(rows.size());
+        assertThat(book.heapBytes()).isEqualTo(rows.stream().mapToLong(Accounts::heapBytesOf).sum());
+        assertThat(accounts.pageCount()).isLessThanOrEqualTo(2 + rows.size() / (AccountPage.ACCOUNTS_MAX / 2));
+        for (Taken earlier : taken) {
+            assertThat(all(earlier.accounts().between(Long.MIN_VALUE, Long.MAX_VALUE, false, false))).isEqualTo(earlier.expected());
+        }
     }
 
     private static int ended(List<Account> model) {
@@ -114,7 +163,7 @@ class AccountsTest {
                                 : Ending.CONTRADICTED;
         assertThat(accounts.ending(account.number(), reason)).isEqualTo(expected);
         if (account.open()) {
-            accounts.end(account.number(), reason, now, book);
+            accounts.end(account.number(), reason, book);
             model.set(at, account.ended(reason, now, book.user()));
         }
     }
@@ -158,7 +207,7 @@ class AccountsTest {
 
     private static byte[] snapshot(Accounts accounts) {
         ByteWriter out = new ByteWriter(100, SnapshotFormatException::new);
-        AccountsCodec.writeBefore(out, accounts);
+        AccountsCodec.writeBefore(out, SnapshotFormat.WITH_BUDGET, accounts);
         for (int page = 0; page < accounts.pageCount(); page++) {
             AccountsCodec.writePage(out, accounts, page);
         }
@@ -166,9 +215,9 @@ class AccountsTest {
     }
 
     private static Accounts restore(
-            byte[] snapshot, boolean downwards, long now, AccountBook book) {
+            byte[] snapshot, boolean downwards, AccountBook book) {
         ByteReader in = new ByteReader(ByteBuffer.wrap(snapshot), SnapshotFormatException::new);
-        return AccountsCodec.read(in, downwards, now, book);
+        return AccountsCodec.read(in, SnapshotFormat.WITH_BUDGET, downwards, book);
     }
 
     @Test
@@ -181,8 +230,7 @@ class AccountsTest {
         int count = 100_000;
         for (int number = 1; number <= count; number++) {
             now += random.nextLong(60_000);
-            accounts.drawn(number, 1, 1, "order " + (number + random.nextInt(3)), now, book);
-            accounts.end(number, null, now + random.nextLong(5_000), book);
+            book.at(now); accounts.drawn(number, 1, 1, "order " + (number + random.nextInt(3)), book); book.at(now + random.nextLong(5_000)); accounts.end(number, null, book);
         }
         long each = snapshot(accounts).length / count;
         assertThat(each).isLessThanOrEqualTo(11);

@@ -46,7 +46,7 @@ class KeyTableTest {
             } else if (action < 994) {
                 int segment = (int) (id.high() >>> 52);
                 long below = random.nextInt(60);
-                table.sweep(segment, mark -> mark < below);
+                table.sweep(segment, (value, mark) -> mark < below);
                 tree.values().removeIf(e -> e.id().high() >>> 52 == segment && e.mark() < below);
             } else if (action < 997) {
                 views.add(new Taken(table.view(), List.copyOf(tree.values())));

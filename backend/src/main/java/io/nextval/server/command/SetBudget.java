@@ -1,0 +1,18 @@
+package io.nextval.server.command;
+
+/**
+ * Sets a group's memory budget, and removes some expired keys. May be proposed again without harm.
+ *
+ * @param heapBytes the smallest heap in the cluster; at least 1
+ * @param dataBytes limit on sequences, keys, accounts and other data that users keep
+ * @param sideBytes limit on clients, recorded answers and other bookkeeping
+ * @param ceilingBytes what {@code dataBytes} can grow to while the other groups stay as they are
+ */
+public record SetBudget(long heapBytes, long dataBytes, long sideBytes, long ceilingBytes)
+        implements Command.OfMemory {
+    public SetBudget {
+        if (heapBytes < 1 || dataBytes < 0 || sideBytes < 0 || ceilingBytes < 0) {
+            throw new CommandFormatException("a memory budget without a heap, or below 0");
+        }
+    }
+}
