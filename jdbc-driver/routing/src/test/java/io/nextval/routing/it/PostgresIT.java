@@ -7,6 +7,7 @@ import io.nextval.postgres.PostgresServer;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,7 +27,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.UUID;
 
 /** Each kind of statement, run against a real PostgreSQL and a node. */
 @Timeout(120)
@@ -476,5 +482,93 @@ final class PostgresIT {
         connection.setReadOnly(true);
         assertThatThrownBy(() -> Numbers.of(connection, "SELECT nextval('orders')"))
                 .hasFieldOrPropertyWithValue("SQLState", "25006");
+    }
+
+    /** PostgreSQL itself says which spellings are valid, and which text each stands for. */
+    @Test
+    void aTypedKeyIsTheTextThatPostgresPrints() throws SQLException {
+        Numbers.run(connection, "CREATE SEQUENCE IF NOT EXISTS orders");
+        Map<String, List<String>> samples =
+                Map.of(
+                        "uuid",
+                                List.of(
+                                        "{A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11}",
+                                        "a0eebc999c0b4ef8bb6d6bb9bd380a11"),
+                        "bigint", List.of(" +007 ", "-9223372036854775808"),
+                        "bytea", List.of("\\x0A 1b", "a\\\\\\101\u00f6"));
+        String letters = "-{} \t\\x0738fFg+.";
+        long seed = 4711;
+        Random random = new Random(seed);
+        for (String type : List.of("uuid", "bigint", "bytea")) {
+            int valid = 0;
+            for (int i = 0; i < 200; i++) {
+                StringBuilder text =
+                        new StringBuilder(Objects.requireNonNull(samples.get(type)).get(i % 2));
+                int at = random.nextInt(text.length());
+                int letter = random.nextInt(letters.length());
+                text.replace(
+                        at,
+                        at + random.nextInt(2),
+                        letters.substring(letter, letter + random.nextInt(2)));
+                String spelling = text.toString();
+                if (type.equals("bigint") && spelling.contains("0x")) {
+                    continue; // hexadecimal integers came with PostgreSQL 16; nodes follow 15
+                }
+                String printed = answer("SELECT ?::" + type + "::text", spelling);
+                String number = answer("SELECT number_for('orders', ?::" + type + ")", spelling);
+                String expected =
+                        printed == null ? null : answer("SELECT number_for('orders', ?)", printed);
+                assertThat(number).as("seed %d: %s '%s'", seed, type, spelling).isEqualTo(expected);
+                valid += printed == null ? 0 : 1;
+            }
+            assertThat(valid).as("valid spellings of %s", type).isBetween(20, 180);
+        }
+    }
+
+    /** The one value of a query, or null if its parameter is invalid. */
+    private @Nullable String answer(String sql, Object parameter) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            query.setObject(1, parameter);
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                return row.getString(1);
+            }
+        } catch (SQLException e) {
+            assertThat(e.getSQLState()).as(e.getMessage()).startsWith("22");
+            return null;
+        }
+    }
+
+    @Test
+    void keysAndTheirWarningsPassThrough() throws SQLException {
+        Numbers.run(
+                connection,
+                "DROP SEQUENCE IF EXISTS orders",
+                "CREATE SEQUENCE orders WITH ACCOUNTS");
+        UUID id = UUID.fromString("a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11");
+        String literal = "SELECT number_for('orders', '" + id + "')";
+        assertThat(Numbers.of(connection, literal)).containsExactly(1L);
+        Numbers.run(node, "SELECT void('orders', 1, 'cancelled')");
+
+        try (Statement statement = connection.createStatement();
+                PreparedStatement ask =
+                        connection.prepareStatement("SELECT number_for('orders', ?)")) {
+            statement.execute(literal);
+            assertThat((Throwable) statement.getWarnings())
+                    .hasFieldOrPropertyWithValue("SQLState", "01NV2");
+            ask.setObject(1, id);
+            assertThat(Numbers.of(ask.executeQuery())).containsExactly(1L);
+            assertThat((Throwable) ask.getWarnings())
+                    .hasFieldOrPropertyWithValue("SQLState", "01NV2");
+
+            ask.setBytes(1, new byte[] {1});
+            ask.addBatch();
+            ask.setObject(1, id, Types.OTHER);
+            ask.addBatch();
+            ask.executeBatch();
+            assertThat(Numbers.of(ask.getGeneratedKeys())).containsExactly(2L, 1L);
+            assertThat((Throwable) ask.getWarnings())
+                    .hasFieldOrPropertyWithValue("SQLState", "01NV2");
+        }
     }
 }
