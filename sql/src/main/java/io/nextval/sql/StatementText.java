@@ -19,6 +19,7 @@ import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.RemoveNode;
 import io.nextval.sql.statement.RowSource;
@@ -103,6 +104,8 @@ return "ALTER SEQUENCE " + quota.name().toSql() + " QUOTA" + (quota.keys() == nu
             return UserText.drop(drop);
         } else if (statement instanceof Grant grant) {
             return UserText.grant(grant);
+        } else if (statement instanceof GrantMonitor grant) {
+            return UserText.monitor(grant);
         } else if (statement instanceof RemoveNode remove) {
             return "ALTER CLUSTER REMOVE NODE " + Identifier.quoteIfNeeded(remove.node());
         } else if (statement instanceof AddHost add) {

@@ -5,6 +5,7 @@ import io.nextval.sql.statement.AlterUser;
 import io.nextval.sql.statement.CreateUser;
 import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Password;
 import io.nextval.sql.statement.Privilege;
 import io.nextval.sql.statement.UserOptions;
@@ -48,6 +49,14 @@ final class UserText {
                 + target(grant.target())
                 + (grant.revoke() ? " FROM " : " TO ")
                 + String.join(", ", grantees);
+    }
+
+    static String monitor(GrantMonitor grant) {
+        List<String> members = grant.members().stream().map(UserReference::toSql).toList();
+        return (grant.revoke() ? "REVOKE " : "GRANT ")
+                + GrantMonitor.ROLE
+                + (grant.revoke() ? " FROM " : " TO ")
+                + String.join(", ", members);
     }
 
     private static String privileges(Grant grant) {

@@ -45,7 +45,7 @@ final class ShowQueries {
                 yield like(SEQUENCES + " WHERE schema = ?", show, " ORDER BY name", schema);
             }
             case SCHEMAS -> like(SCHEMAS + " WHERE TRUE", show, " ORDER BY name");
-            case USERS -> like(USERS + " WHERE TRUE", show, " ORDER BY name");
+            case USERS -> like(USERS + " WHERE rolcanlogin", show, " ORDER BY name");
             case GRANTS -> {
                 if (name == null) {
                     yield all(GRANTS + " ORDER BY schema, name, grantee, privilege");

@@ -51,6 +51,6 @@ final class Actors {
                     "connect as another user",
                     0);
         }
-        return new Actor(user.id(), user.superuser());
+        return Actor.of(user.id(), user);
     }
 }

@@ -21,6 +21,7 @@ import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Session;
@@ -160,6 +161,9 @@ final class ProgramPlanner {
             return alter("ALTER SEQUENCE", alter.name(), alter.ifExists(), sessionSchema, schemas);
         } else if (statement instanceof Grant grant) {
             return grant(grant, sessionSchema, schemas);
+        } else if (statement instanceof GrantMonitor grant) {
+            return command(
+                    grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE", Program.CATALOG_SLOT, List.of());
         }
         String tag =
                 statement instanceof CreateUser

@@ -22,6 +22,7 @@ import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
 import io.nextval.wire.Failure;
@@ -47,7 +48,9 @@ record StatementNote(AuditLog.Event event, String object, ClientInfo client, Lis
 
     static StatementNote of(Statement statement, String sessionSchema, ClientInfo client) {
         AuditLog.Event event =
-                statement instanceof Grant || statement instanceof AlterSequenceOwner
+                statement instanceof Grant
+                                || statement instanceof GrantMonitor
+                                || statement instanceof AlterSequenceOwner
                         ? AuditLog.Event.GRANT
                         : UserStatements.takes(statement)
                                 ? AuditLog.Event.USER
@@ -79,6 +82,8 @@ record StatementNote(AuditLog.Event event, String object, ClientInfo client, Lis
         } else if (statement instanceof CreateUser create) {
             boolean superuser = Boolean.TRUE.equals(create.options().superuser());
             return "CREATE USER " + create.name() + (superuser ? " SUPERUSER" : "");
+        } else if (statement instanceof GrantMonitor) {
+            return statement.toSql();
         } else if (statement instanceof AlterUser alter) {
             return "ALTER USER " + user(alter.user()) + changes(alter);
         } else if (statement instanceof DropUser drop) {

@@ -15,6 +15,7 @@ import io.nextval.sql.statement.AlterUser;
 import io.nextval.sql.statement.CreateUser;
 import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Password;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
@@ -50,6 +51,7 @@ final class UserStatements {
                 || statement instanceof AlterUser
                 || statement instanceof DropUser
                 || statement instanceof Grant
+                || statement instanceof GrantMonitor
                 || statement instanceof AlterSequenceOwner;
     }
 

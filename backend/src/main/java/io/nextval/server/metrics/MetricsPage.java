@@ -6,7 +6,6 @@ import io.nextval.server.http.HttpAnswer;
 import io.nextval.server.http.HttpQuestion;
 import io.nextval.server.observe.Meters;
 import io.nextval.server.session.SessionUser;
-import io.nextval.server.state.UserInfo;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.ExpositionFormats;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
@@ -114,8 +113,7 @@ public final class MetricsPage implements AutoCloseable {
         if (!asking.loggedIn()) {
             return Actor.ANYBODY;
         }
-        UserInfo user = view.user(asking.userId());
-        return new Actor(asking.userId(), user != null && user.superuser());
+        return Actor.of(asking.userId(), view.user(asking.userId()));
     }
 
     @Override

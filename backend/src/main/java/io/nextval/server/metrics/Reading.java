@@ -3,7 +3,6 @@ package io.nextval.server.metrics;
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
-import io.nextval.server.command.Privileges;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.observe.CallKind;
 import io.nextval.server.observe.CallOutcome;
@@ -48,7 +47,6 @@ record Reading(
         LongSupplier certificateEnds) {
     private static final Logger LOG = LoggerFactory.getLogger(Reading.class);
     private static final double NANOS = 1e9;
-    private static final int READING = Privileges.USAGE | Privileges.SELECT;
 
     /** What this user may see: of sequences that he may not read, nothing. */
     Figures figures(Actor actor) {
@@ -162,7 +160,7 @@ record Reading(
                                         limit.label()));
         for (SequenceMemory found : memory.largest()) {
             SequenceInfo info = found.sequence();
-            if (actor.may(READING, info)) {
+            if (actor.mayMonitor(info)) {
                 figures.gauge(
                         Metric.SEQUENCE_MEMORY_BYTES, found.bytes(), info.schema(), info.name());
             }
@@ -175,7 +173,7 @@ record Reading(
         Collection<SequenceInfo> all = new LinkedHashSet<>(found.busiest());
         all.addAll(found.fullest());
         for (SequenceInfo info : all) {
-            if (actor.may(READING, info)) {
+            if (actor.mayMonitor(info)) {
                 String[] labels = {info.schema(), info.name()};
                 figures.gauge(
                         Metric.SEQUENCE_NUMBERS_PER_SECOND,

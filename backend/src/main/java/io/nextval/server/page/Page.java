@@ -12,7 +12,6 @@ import io.nextval.server.page.SequenceIndex.Row;
 import io.nextval.server.page.SequenceIndex.Sequences;
 import io.nextval.server.session.SessionUser;
 import io.nextval.server.state.SequenceInfo;
-import io.nextval.server.state.UserInfo;
 
 import java.util.List;
 import java.util.Map;
@@ -99,8 +98,7 @@ public final class Page implements AutoCloseable {
         if (!asking.loggedIn()) {
             return Actor.ANYBODY;
         }
-        UserInfo user = view.user(asking.userId());
-        return new Actor(asking.userId(), user != null && user.superuser());
+        return Actor.of(asking.userId(), view.user(asking.userId()));
     }
 
     @Override

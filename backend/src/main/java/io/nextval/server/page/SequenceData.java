@@ -2,7 +2,6 @@ package io.nextval.server.page;
 
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.catalog.view.CatalogRows;
-import io.nextval.server.command.Privileges;
 import io.nextval.server.http.HttpAnswer;
 import io.nextval.server.http.HttpQuestion;
 import io.nextval.server.http.Json;
@@ -23,8 +22,6 @@ final class SequenceData {
 
     /** Who wants more searches, or asks the console. */
     private static final int ROWS_MAX = 10_000;
-
-    private static final int READING = Privileges.USAGE | Privileges.SELECT;
 
     private SequenceData() {}
 
@@ -91,7 +88,7 @@ final class SequenceData {
     }
 
     static boolean mayRead(Actor actor, SequenceInfo info) {
-        return actor.may(READING, info);
+        return actor.mayMonitor(info);
     }
 
     private static void row(Json json, Row row, Actor actor) {

@@ -155,11 +155,9 @@ final class StatementRun {
         String tag = program.tag();
         if (program.kind() == ProgramKind.COMMAND && !tag.equals("SELECT")) { // that is settle()
             AuditLog.Event event =
-                    tag.endsWith("ROLE")
-                            ? AuditLog.Event.USER
-                            : tag.equals("GRANT") || tag.equals("REVOKE")
-                                    ? AuditLog.Event.GRANT
-                                    : AuditLog.Event.DDL;
+                    tag.startsWith("GRANT") || tag.startsWith("REVOKE")
+                            ? AuditLog.Event.GRANT
+                            : tag.endsWith("ROLE") ? AuditLog.Event.USER : AuditLog.Event.DDL;
             AuditLog.write(event, client.user(), client.address(), tag, outcome);
         }
     }

@@ -6,6 +6,7 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Privilege;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
@@ -69,6 +70,12 @@ final class GrantReader {
         }
         privileges();
         if (!all && (tokens.isNext("TO") || tokens.isNext("FROM"))) {
+            if (words.size() == 1 && isMonitor(words.get(0))) {
+                tokens.expect(revoke ? "FROM" : "TO");
+                List<UserReference> members = grantees();
+                end();
+                return new GrantMonitor(revoke, members);
+            }
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     "membership of one user in another is not supported",
@@ -82,6 +89,10 @@ final class GrantReader {
         List<UserReference> grantees = grantees();
         end();
         return new Grant(revoke, privileges, target, grantees);
+    }
+
+    private static boolean isMonitor(Token role) {
+        return role.isWord("PG_MONITOR") || role.text().equals('"' + GrantMonitor.ROLE + '"');
     }
 
     private void privileges() throws SqlException {

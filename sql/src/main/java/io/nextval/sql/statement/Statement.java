@@ -25,6 +25,7 @@ public sealed interface Statement
                 Explain,
                 ForDatabase,
                 Grant,
+                GrantMonitor,
                 Query,
                 RemoveNode,
                 Select,

@@ -1,7 +1,11 @@
 package io.nextval.server.catalog.run;
 
+import io.nextval.server.command.Privileges;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.server.state.SequenceInfo;
+import io.nextval.server.state.UserInfo;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whom a request acts for, and so what it may read and plan. What a command may do to a sequence is
@@ -9,13 +13,34 @@ import io.nextval.server.state.SequenceInfo;
  *
  * @param userId id of the user, {@link #NOBODY} if nobody logged in, and then all is allowed
  * @param superuser whether the user may do everything
+ * @param monitor whether the user is a member of pg_monitor
  */
-public record Actor(long userId, boolean superuser) {
+public record Actor(long userId, boolean superuser, boolean monitor) {
     /** The user id of those who did not log in, and of the owner of what they made. */
     public static final long NOBODY = 0;
 
     /** Nobody logged in, so all is allowed. */
     public static final Actor ANYBODY = new Actor(NOBODY, false);
+
+    /** A user who is not a member of pg_monitor. */
+    public Actor(long userId, boolean superuser) {
+        this(userId, superuser, false);
+    }
+
+    /** Returns the actor for a user who logged in; one who was dropped since may do nothing. */
+    public static Actor of(long userId, @Nullable UserInfo user) {
+        return user == null
+                ? new Actor(userId, false)
+                : new Actor(userId, user.superuser(), user.monitor());
+    }
+
+    /**
+     * True if the user may see a sequence's figures: its position, rate and memory. This must never
+     * guard keys or accounts, which members of pg_monitor may not read.
+     */
+    public boolean mayMonitor(SequenceInfo sequence) {
+        return monitor || may(Privileges.USAGE | Privileges.SELECT, sequence);
+    }
 
     /** True if all is allowed. */
     public boolean unlimited() {

@@ -32,7 +32,6 @@ import java.util.stream.Stream;
 
 /** The rows of the relations, made from a {@link Snapshot} one by one. */
 public final class CatalogRows {
-    private static final int READING = Privileges.USAGE | Privileges.SELECT;
     private static final int ANY = Privileges.ON_SEQUENCE;
 
     private static final Set<String> OF_SUPERUSERS =
@@ -74,6 +73,7 @@ public final class CatalogRows {
             case COLUMNS -> columns(run).iterator();
             case USAGE_PRIVILEGES -> UserRows.usages(snapshot, session).iterator();
             case PG_ROLES -> UserRows.roles(snapshot).iterator();
+            case PG_AUTH_MEMBERS -> UserRows.members(snapshot).iterator();
             case PG_USER -> UserRows.users(snapshot).iterator();
             case GRANTS -> UserRows.grants(snapshot, session).iterator();
             case PG_SEQUENCES -> snapshot.sequences().stream().map(s -> pg(s, run)).iterator();
@@ -142,7 +142,7 @@ case NODES -> snapshot.nodes().stream().map(n -> node(n, snapshot)).iterator();
     }
 
     static boolean mayRead(SequenceRow s, Execution run) {
-        return run.session().actor().may(READING, s.info());
+        return run.session().actor().mayMonitor(s.info());
     }
 
     private static @Nullable Object[] pg(SequenceRow s, Execution run) {

@@ -73,7 +73,7 @@ public enum CatalogView {
     PG_SETTINGS("pg_catalog", Fill.HINTS, PgColumns.SETTINGS),
     PG_AM("pg_catalog", Fill.HINTS, PgColumns.AM),
     PG_ATTRDEF("pg_catalog", Fill.HINTS, PgColumns.ATTRDEF),
-    PG_AUTH_MEMBERS("pg_catalog", Fill.HINTS, PgColumns.AUTH_MEMBERS),
+    PG_AUTH_MEMBERS("pg_catalog", Fill.CATALOG, PgColumns.AUTH_MEMBERS),
     PG_CONSTRAINT("pg_catalog", Fill.HINTS, PgColumns.CONSTRAINT),
     PG_DEPEND("pg_catalog", Fill.HINTS, PgColumns.DEPEND),
     PG_ENUM("pg_catalog", Fill.HINTS, PgColumns.ENUM),

@@ -22,6 +22,7 @@ import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.CreateUser;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Password;
 import io.nextval.sql.statement.Privilege;
 import io.nextval.sql.statement.Statement;
@@ -84,7 +85,11 @@ public final class DumpRows {
                         user.superuser() ? true : null,
                         verifier == null ? null : new Password(verifier));
         Statement create = new CreateUser(user.name(), true, options);
-        return row("user", user.name(), create.toSql(), "");
+        List<Statement> more =
+                user.monitor()
+                        ? List.of(new GrantMonitor(false, List.of(UserReference.of(user.name()))))
+                        : List.of();
+        return row("user", user.name(), create.toSql(), text(more));
     }
 
     /** A schema belongs to who makes it, so an owner who is no superuser gets what can be given. */

@@ -1,7 +1,6 @@
 package io.nextval.server.catalog.view;
 
 import io.nextval.server.catalog.run.Actor;
-import io.nextval.server.command.Privileges;
 import io.nextval.server.figures.ClusterReport;
 import io.nextval.server.figures.ClusterReport.GroupReport;
 import io.nextval.server.figures.ClusterReport.NodeReport;
@@ -40,8 +39,7 @@ final class FigureRows {
     }
 
     private static @Nullable Object[] problem(Problem problem, Actor actor) {
-        String text =
-                problem.textFor(info -> actor.may(Privileges.USAGE | Privileges.SELECT, info));
+        String text = problem.textFor(actor::mayMonitor);
         return row(problem.kind().label(), problem.subject(), text, problem.advice());
     }
 

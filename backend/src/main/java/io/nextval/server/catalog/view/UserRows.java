@@ -8,6 +8,8 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.state.Grant;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.server.state.SequenceInfo;
+import io.nextval.server.state.UserInfo;
+import io.nextval.sql.statement.GrantMonitor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,10 @@ import java.util.stream.Stream;
 final class UserRows {
     private static final String HIDDEN = "********";
     private static final long NO_LIMIT = -1;
+
+    /** The greatest oid; users count from 1, so they could reach PostgreSQL's 3373. */
+    private static final long MONITOR_OID = 0xFFFF_FFFFL;
+
     private static final Map<Integer, String> NAMES =
             new TreeMap<>(
                     Map.of(
@@ -31,25 +37,33 @@ final class UserRows {
 
     private UserRows() {}
 
-    /** {@code pg_roles}: superusers may do all that PostgreSQL has attributes for. */
+    /**
+     * {@code pg_roles}: superusers may do all that PostgreSQL has attributes for. pg_monitor is
+     * listed while it has members.
+     */
     static Stream<@Nullable Object[]> roles(Snapshot snapshot) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (UserInfo user : snapshot.catalog().users()) {
+            rows.add(role(user.id(), user.name(), user.superuser(), true));
+        }
+        if (snapshot.catalog().users().stream().anyMatch(UserInfo::monitor)) {
+            rows.add(role(MONITOR_OID, GrantMonitor.ROLE, false, false));
+        }
+        return rows.stream();
+    }
+
+    private static @Nullable Object[] role(
+            long oid, String name, boolean superuser, boolean login) {
+        return row(
+                name, superuser, true, superuser, superuser, login, false, NO_LIMIT, HIDDEN, null,
+                superuser, null, oid);
+    }
+
+    /** {@code pg_auth_members}: the members of pg_monitor. The grantor is not recorded. */
+    static Stream<@Nullable Object[]> members(Snapshot snapshot) {
         return snapshot.catalog().users().stream()
-                .map(
-                        user ->
-                                row(
-                                        user.name(),
-                                        user.superuser(),
-                                        true,
-                                        user.superuser(),
-                                        user.superuser(),
-                                        true,
-                                        false,
-                                        NO_LIMIT,
-                                        HIDDEN,
-                                        null,
-                                        user.superuser(),
-                                        null,
-                                        user.id()));
+                .filter(UserInfo::monitor)
+                .map(user -> row(user.id(), MONITOR_OID, user.id(), null, false, true, false));
     }
 
     /** {@code pg_user}. */

@@ -91,7 +91,8 @@ public final class Users {
                         user.id(),
                         user.name(),
                         superuser,
-                        command.setVerifier() ? command.verifier() : user.verifier()));
+                        command.setVerifier() ? command.verifier() : user.verifier(),
+                        user.monitor()));
         publish();
         return Answers.DONE;
     }
@@ -110,6 +111,26 @@ public final class Users {
                     + " attribute.";
         }
         return NONE;
+    }
+
+    /** Makes all of these users members of pg_monitor, or ends that; on an error, none. */
+    public Answer setMonitor(List<String> names, boolean member, Caller caller) {
+        if (!caller.unchecked()) {
+            return AccessRefusals.deniedRole(
+                    member ? "grant" : "revoke",
+                    "Only roles with the SUPERUSER attribute may change the members of pg_monitor.");
+        }
+        List<UserInfo> changed = new ArrayList<>();
+        for (String name : names) {
+            UserInfo user = byName.get(name);
+            if (user == null) {
+                return AccessRefusals.unknownUser(name);
+            }
+            changed.add(user.withMonitor(member));
+        }
+        changed.forEach(this::put);
+        publish();
+        return Answers.DONE;
     }
 
     /** Whether no superuser would be left without these. */
