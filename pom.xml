@@ -43,6 +43,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <picocli.version>4.7.7</picocli.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <scram.version>3.2</scram.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jline.version>3.30.16</jline.version>
@@ -222,6 +223,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>com.ongres.scram</groupId>

@@ -245,19 +245,22 @@ final class ArchitectureTest {
     @Test
     void librariesStayInThePackageThatIsThereForThem() {
         Map<String, List<String>> homes =
-                Map.of(
-                        "org.apache.ratis..", List.of("raft", "transport"),
-                        "io.netty.channel..",
-                                List.of("frontend", "http", "net", "postgres", "tls", "transport"),
-                        "io.netty.bootstrap..",
-                                List.of("frontend", "http", "postgres", "transport"),
-                        "com.ongres..", List.of("session"),
-                        "picocli..", List.of("cli"),
-                        "org.jline..", List.of("cli"),
-                        "org.HdrHistogram..", List.of("cli"),
-                        "io.prometheus..", List.of("metrics"),
-                        "org.apache.calcite..", List.of("catalog"),
-                        "com.google.common..", List.of("catalog"));
+                Map.ofEntries(
+                        Map.entry("org.apache.ratis..", List.of("raft", "transport")),
+                        Map.entry(
+                                "io.netty.channel..",
+                                List.of("frontend", "http", "net", "postgres", "tls", "transport")),
+                        Map.entry(
+                                "io.netty.bootstrap..",
+                                List.of("frontend", "http", "postgres", "transport")),
+                        Map.entry("com.ongres..", List.of("session")),
+                        Map.entry("picocli..", List.of("cli")),
+                        Map.entry("de.siegmar..", List.of("cli")),
+                        Map.entry("org.jline..", List.of("cli")),
+                        Map.entry("org.HdrHistogram..", List.of("cli")),
+                        Map.entry("io.prometheus..", List.of("metrics")),
+                        Map.entry("org.apache.calcite..", List.of("catalog")),
+                        Map.entry("com.google.common..", List.of("catalog")));
         homes.forEach(
                 (library, packages) ->
                         noClasses()

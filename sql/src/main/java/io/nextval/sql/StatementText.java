@@ -1,13 +1,12 @@
 package io.nextval.sql;
 
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AlterSequenceQuota;
-
 import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.AlterUser;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
@@ -80,10 +79,19 @@ public final class StatementText {
                     + " ADD KEYS "
                     + ExpressionText.string(add.packed());
         } else if (statement instanceof AddAccounts add) {
-return "ALTER SEQUENCE " + add.name().toSql() + " ADD ACCOUNTS " + ExpressionText.string(add.packed());
-} else if (statement instanceof AlterSequenceQuota quota) {
-return "ALTER SEQUENCE " + quota.name().toSql() + " QUOTA" + (quota.keys() == null ? "" : " KEYS " + AlterSequenceQuota.text(quota.keys())) + (quota.accounts() == null ? "" : " ACCOUNTS " + AlterSequenceQuota.text(quota.accounts()));
-} else if (statement instanceof ShowKeys show) {
+            return "ALTER SEQUENCE "
+                    + add.name().toSql()
+                    + " ADD ACCOUNTS "
+                    + ExpressionText.string(add.packed());
+        } else if (statement instanceof AlterSequenceQuota quota) {
+            return "ALTER SEQUENCE "
+                    + quota.name().toSql()
+                    + " QUOTA"
+                    + (quota.keys() == null ? "" : " KEYS " + AlterSequenceQuota.text(quota.keys()))
+                    + (quota.accounts() == null
+                            ? ""
+                            : " ACCOUNTS " + AlterSequenceQuota.text(quota.accounts()));
+        } else if (statement instanceof ShowKeys show) {
             return "SHOW KEYS PART " + show.part();
         } else if (statement instanceof ForDatabase of) {
             return forDatabase(of.database()) + of(of.statement());

@@ -2,14 +2,13 @@ package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.ClusterDump;
 import io.nextval.server.cli.backup.PrivateFile;
-import io.nextval.server.cli.console.Target;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -24,8 +23,7 @@ import java.util.concurrent.Callable;
 @Command(
         name = "dump",
         description = {
-            "Write the users, schemas and sequences of a cluster as SQL, each sequence a margin"
-                    + " further than it is.",
+            "Write the users, schemas, sequences, idempotency keys and accounts of a cluster as SQL, each sequence a margin further than it is.",
             "nextval sql -f loads it into an empty cluster, and nextval import --from into one in"
                     + " use. It has the verifiers of passwords: keep it as you keep those."
         },
@@ -44,14 +42,7 @@ final class DumpCommand implements Callable<Integer> {
     private final Streams streams;
     private final Map<String, String> environment;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "URL",
-            description =
-                    "jdbc:nextval://HOST:PORT,…, or HOST:PORT alone. Default: NEXTVAL_URL, else "
-                            + Target.DEFAULT_URL
-                            + ".")
-    private @Nullable String url;
+    @Mixin private SuperuserOptions connection = new SuperuserOptions();
 
     @Option(
             names = {"-o", "--output"},
@@ -69,26 +60,6 @@ final class DumpCommand implements Callable<Integer> {
                             + " Default: 1000.")
     private long margin = 1_000;
 
-    @Option(
-            names = {"-U", "--user"},
-            paramLabel = "NAME",
-            description = "The user to connect as; it must be a superuser.")
-    private @Nullable String user;
-
-    @Option(
-            names = {"-W", "--password"},
-            converter = AsksOnly.class,
-            description =
-                    "Ask for the password. Without it, that of the file, or NEXTVAL_PASSWORD if it"
-                            + " is set.")
-    private boolean askForPassword;
-
-    @Option(
-            names = "--password-file",
-            paramLabel = "FILE",
-            description = "File whose first line is the password.")
-    private @Nullable Path passwordFile;
-
     DumpCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
         this.environment = environment;
@@ -104,8 +75,7 @@ final class DumpCommand implements Callable<Integer> {
         if (!problem.isEmpty()) {
             throw usage("can not write to " + file + ": " + problem);
         }
-        Target target = target();
-        try (Connection cluster = open(target)) {
+        try (Connection cluster = connection.connect(streams, environment)) {
             if (file == null) {
                 Writer out = new BufferedWriter(streams.out());
                 dump(cluster, out);
@@ -151,26 +121,5 @@ final class DumpCommand implements Callable<Integer> {
 
     private static StartupException usage(String message) {
         return new StartupException(StartupException.EXIT_USAGE, message);
-    }
-
-    private Target target() {
-        String password =
-                Passwords.get(
-                        askForPassword,
-                        "Password: ",
-                        passwordFile,
-                        SqlCommand.PASSWORD_VARIABLE,
-                        streams,
-                        environment);
-        return Target.of(
-                url == null ? environment.get(SqlCommand.URL_VARIABLE) : url, user, password);
-    }
-
-    private static Connection open(Target target) {
-        try {
-            return target.connect();
-        } catch (SQLException e) {
-            throw SqlCommand.refused(target, e);
-        }
     }
 }

@@ -50,13 +50,13 @@ record DumpFile(Path path, @Nullable Charset encoding, @Nullable Dialect dialect
         return path;
     }
 
-    Dump read(Streams streams) throws IOException {
+    Dump read(InputStream file, Streams streams) throws IOException {
         long size = Files.isRegularFile(path) ? Files.size(path) : -1;
         ProgressBar bar =
                 streams.errTerminal()
                         ? new ProgressBar(streams.err(), "MB", size / MEGABYTE)
                         : null;
-        try (InputStream in = new Counted(Files.newInputStream(path), bar)) {
+        try (InputStream in = new Counted(file, bar)) {
             Dump dump = Dump.read(in, path.toString(), encoding, dialect);
             if (dump.cut()) {
                 clear(bar);

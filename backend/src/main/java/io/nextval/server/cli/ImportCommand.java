@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -139,8 +141,9 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--cache",
             paramLabel = "N",
-            description = "CACHE of the sequences that are made. Default: none, the strict kind.")
-    private int cache = 1;
+            description =
+                    "CACHE of the sequences that are made. Default: that of a Nextval source, else none.")
+    private @Nullable Integer cache;
 
     @Option(
             names = "--no-columns",
@@ -219,22 +222,34 @@ final class ImportCommand implements Callable<Integer> {
                             + " database, and --from names the file "
                             + file);
         }
-        if (DumpMarks.isDump(file)) {
-            return load(file);
+        if (DumpMarks.isDump(file, encoding)) {
+            return load(file, encoding, file.toString());
         }
-        try (Connection here = open(target())) {
-            Dump dump = new DumpFile(file, encoding, dialect).read(streams);
-            return print(file.toString(), Importer.run(dump, schemas, reading(), here, writing()));
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            if (DumpMarks.begins(in)) { // from a pipe
+                return load(
+                        DumpMarks.spool(TextFile.buffered(in, file.toString()), file.toString()),
+                        null,
+                        file.toString());
+            }
+            try (Connection here = open(target())) {
+                Dump dump = new DumpFile(file, encoding, dialect).read(in, streams);
+                return print(
+                        file.toString(), Importer.run(dump, schemas, reading(), here, writing()));
+            }
         }
     }
 
-    private int load(Path dump) throws IOException, SQLException {
+    private int load(Path dump, @Nullable Charset charset, String name)
+            throws IOException, SQLException {
         Target target = target();
-        try (BufferedReader text = TextFile.open(dump, encoding)) {
-            return print(
-                    dump.toString(),
-                    DumpLoader.load(text, schemas, reading(), () -> open(target), writing(0)));
-        }
+        int code =
+                print(
+                        name,
+                        DumpLoader.load(
+                                dump, charset, schemas, reading(), () -> open(target), writing(0)));
+        streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+        return code;
     }
 
     private int importDatabase() throws IOException, SQLException {
@@ -268,7 +283,8 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private ImportOptions writing(long marginUnlessSaid) {
-        return new ImportOptions(margin == null ? marginUnlessSaid : margin, cache, dryRun);
+        return new ImportOptions(
+                margin == null ? marginUnlessSaid : margin, cache == null ? 0 : cache, dryRun);
     }
 
     private int print(String source, List<Outcome> outcomes) {
@@ -298,7 +314,7 @@ final class ImportCommand implements Callable<Integer> {
         if (margin != null && margin < 0) {
             throw bad("--margin", margin, "0 or more");
         }
-        if (cache < 1) {
+        if (cache != null && cache < 1) {
             throw bad("--cache", cache, "1 or more");
         }
         if (!columnNames.contains("{table}")) {

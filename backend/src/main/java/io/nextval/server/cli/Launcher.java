@@ -55,6 +55,7 @@ public final class Launcher {
         commands.put("bench", () -> new BenchCommand(streams));
         commands.put("import", () -> new ImportCommand(streams, System.getenv()));
         commands.put("dump", () -> new DumpCommand(streams, System.getenv()));
+        commands.put("reconcile", () -> new ReconcileCommand(streams, System.getenv()));
         commands.put("recover", () -> new RecoverCommand(streams));
         commands.put("prepare", () -> new PrepareCommand(streams));
         commands.put("version", () -> new VersionCommand(streams));

@@ -1,5 +1,6 @@
 package io.nextval.server.cli;
 
+import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.recovery.Recovery;
 import io.nextval.server.cli.recovery.RecoveryReport;
 import io.nextval.server.cluster.StoppedNode;
@@ -179,7 +180,8 @@ final class RecoverCommand implements Callable<Integer> {
                 .println(
                         "Next: "
                                 + start(node)
-                                + "\nThen restart the applications, and let other nodes join.");
+                                + "\nThen restart the applications, and let other nodes join.\n"
+                                + DumpMarks.LOST_KEYS.formatted("the last entry in this log"));
     }
 
     private String start(StoppedNode node) {

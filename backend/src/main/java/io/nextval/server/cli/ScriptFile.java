@@ -43,7 +43,7 @@ final class ScriptFile {
                                 + (Files.exists(file) ? " can not be read" : " does not exist"));
             }
             if (Files.isRegularFile(file)) {
-                DumpMarks.isDump(file);
+                DumpMarks.isDump(file, encoding);
                 try (BufferedReader reader = TextFile.open(file, encoding)) {
                     char[] block = new char[BLOCK_CHARS];
                     while (reader.read(block) >= 0) {
@@ -66,10 +66,10 @@ final class ScriptFile {
         }
         boolean more;
         if (file.equals(STANDARD_INPUT)) {
-            more = run.run(streams.in(), null);
+            more = run.runChecked(streams.in(), null);
         } else {
             try (BufferedReader reader = TextFile.open(file, encoding)) {
-                more = run.run(reader, file.toString());
+                more = run.runChecked(reader, file.toString());
             }
         }
         if (bar != null) {

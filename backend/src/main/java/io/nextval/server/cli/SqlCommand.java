@@ -169,7 +169,7 @@ final class SqlCommand implements Callable<Integer> {
             return 0;
         }
         ScriptRun run = new ScriptRun(session, stop);
-        run.run(streams.in(), null);
+        run.runChecked(streams.in(), null);
         return exitCode(run);
     }
 

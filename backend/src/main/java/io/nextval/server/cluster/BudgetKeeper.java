@@ -1,9 +1,7 @@
 package io.nextval.server.cluster;
 
-import io.nextval.server.command.SetBudget;
-
 import io.nextval.server.cluster.BudgetShares.Share;
-import io.nextval.server.command.Command;
+import io.nextval.server.command.SetBudget;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.GroupMemory;
@@ -142,8 +140,11 @@ public final class BudgetKeeper implements AutoCloseable {
         if (limit > now.dataBytes() && !seesAllGroups()) {
             limit = now.dataBytes();
         }
-        long ceiling = BudgetShares.ceiling(plan.dataBytes(shares.size()), shares, member.group(), now.ceilingBytes());
-MemoryBudget next = new MemoryBudget(plan.heapBytes(), limit, plan.sideBytes(shares.size()), ceiling);
+        long ceiling =
+                BudgetShares.ceiling(
+                        plan.dataBytes(shares.size()), shares, member.group(), now.ceilingBytes());
+        MemoryBudget next =
+                new MemoryBudget(plan.heapBytes(), limit, plan.sideBytes(shares.size()), ceiling);
         int keys = member.state().keyCount();
         int freed = proposals.keysBefore - keys;
         boolean sweepsOn = freed > 0 && freed >= Math.min(keys / 16, KEYS_WORTH_SWEEPING);

@@ -52,7 +52,8 @@ final class BudgetShares {
 
     /**
      * How much a group could hold if it got all free memory; the value in its log if that is close
-     * enough. Default quotas go by this, because a group's own limit has only a part of what is free.
+     * enough. Default quotas go by this, because a group's own limit has only a part of what is
+     * free.
      */
     static long ceiling(long budgetBytes, List<Share> shares, int group, long loggedBytes) {
         long free = budgetBytes - shares.stream().mapToLong(Share::usedBytes).sum();

@@ -1,8 +1,7 @@
 package io.nextval.server.cluster;
 
-import io.nextval.server.command.SetBudget;
-
 import io.nextval.server.command.Command;
+import io.nextval.server.command.SetBudget;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.KnownNode;
 

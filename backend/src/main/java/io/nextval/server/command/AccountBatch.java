@@ -2,13 +2,15 @@ package io.nextval.server.command;
 
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
 /**
- * Accounts as dumps and {@link RestoreAccounts} carry them, in the order of their sequence. Immutable.
+ * Accounts as dumps and {@link RestoreAccounts} carry them, in the order of their sequence.
+ * Immutable.
  *
  * <pre>
  * text  := Base64 of: version u8 = 1 | check only | entry…
@@ -59,7 +61,8 @@ public record AccountBatch(boolean checkOnly, List<AccountEntry> entries) {
     private static void write(ByteWriter out, AccountEntry entry, AccountEntry before) {
         boolean newDrawer = !entry.drawer().equals(before.drawer());
         boolean newEnder = !entry.ender().equals(before.ender());
-        out.writeByte(code(entry.kind()) | (newDrawer ? NEW_DRAWER : 0) | (newEnder ? NEW_ENDER : 0));
+        out.writeByte(
+                code(entry.kind()) | (newDrawer ? NEW_DRAWER : 0) | (newEnder ? NEW_ENDER : 0));
         out.writeSigned(entry.number() - before.number());
         out.writeSigned(entry.drawnMillis() - before.drawnMillis());
         out.writeSigned(entry.endedMillis() - entry.drawnMillis());

@@ -14,7 +14,6 @@ public record Batch(long logTimeMillis, long wallMillis, List<Command> commands)
     /** The end of the year 9999. */
     public static final long WALL_MILLIS_MAX = 253_402_300_799_999L;
 
-
     /**
      * Copies the list.
      *
@@ -22,7 +21,9 @@ public record Batch(long logTimeMillis, long wallMillis, List<Command> commands)
      */
     public Batch {
         commands = List.copyOf(commands);
-if (!isWallTime(wallMillis)) { throw new CommandFormatException("the time " + wallMillis + " is out of range"); }
+        if (!isWallTime(wallMillis)) {
+            throw new CommandFormatException("the time " + wallMillis + " is out of range");
+        }
         if (commands.size() > CommandLimits.BATCH_COMMANDS_MAX) {
             throw new CommandFormatException(
                     commands.size()

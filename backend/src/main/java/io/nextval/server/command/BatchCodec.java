@@ -21,7 +21,7 @@ import java.util.Arrays;
 public final class BatchCodec {
     private static final String ENTRY = "log entry: ";
     private static final int PLAIN = 1;
-private static final int STAMPED = 2;
+    private static final int STAMPED = 2;
 
     private BatchCodec() {}
 
@@ -30,8 +30,10 @@ private static final int STAMPED = 2;
         int count = batch.commands().size();
         ByteWriter out = new ByteWriter(16 + 32 * count, CommandFormatException::new);
         out.writeByte(batch.wallMillis() == 0 ? PLAIN : STAMPED);
-out.writeSigned(batch.logTimeMillis());
-if (batch.wallMillis() != 0) { out.writeUnsigned(batch.wallMillis()); }
+        out.writeSigned(batch.logTimeMillis());
+        if (batch.wallMillis() != 0) {
+            out.writeUnsigned(batch.wallMillis());
+        }
         out.writeUnsigned(count);
         for (int i = 0; i < count; i++) {
             CommandWriter.write(out, batch.commands().get(i));
@@ -48,12 +50,12 @@ if (batch.wallMillis() != 0) { out.writeUnsigned(batch.wallMillis()); }
         ByteReader in = new ByteReader(entry.duplicate(), BatchCodec::failure);
         int version = in.readByte("version");
         if (version != PLAIN && version != STAMPED) {
-            throw in.fail(
-                    "log format version " + version + " is unknown (known: 1 and 2),");
+            throw in.fail("log format version " + version + " is unknown (known: 1 and 2),");
         }
         long logTimeMillis = in.readSigned("log time");
-long wallMillis = version == PLAIN ? 0 : in.readUpTo(Batch.WALL_MILLIS_MAX, "wall-clock time");
-in.require(version == PLAIN || wallMillis != 0, "a stamp without a time");
+        long wallMillis =
+                version == PLAIN ? 0 : in.readUpTo(Batch.WALL_MILLIS_MAX, "wall-clock time");
+        in.require(version == PLAIN || wallMillis != 0, "a stamp without a time");
         int count = in.readCount(CommandLimits.BATCH_COMMANDS_MAX, 2, "command count");
         Command[] commands = new Command[count];
         for (int i = 0; i < count; i++) {

@@ -98,7 +98,11 @@ final class CommandReader {
                             sequence(in),
                             in.readText(PackedKeys.TEXT_CHARS_MAX, "keys"));
             case CommandTag.FOR_DATABASE -> forDatabase(in);
- case CommandTag.ADVANCE, CommandTag.ADD_ACCOUNTS, CommandTag.SET_QUOTA -> LaterCommand.read(tag, ticket(in), in);
+            case CommandTag.ADVANCE,
+                    CommandTag.ADD_ACCOUNTS,
+                    CommandTag.SET_QUOTA,
+                    CommandTag.SET_MONITOR ->
+                    LaterCommand.read(tag, ticket(in), in);
             default -> unticketed(in, tag, length);
         };
     }
@@ -137,7 +141,8 @@ final class CommandReader {
                     new SetBudget(
                             in.readSigned("heap bytes"),
                             in.readSigned("data bytes"),
-                            in.readSigned("side bytes"), in.readSigned("ceiling bytes"));
+                            in.readSigned("side bytes"),
+                            in.readSigned("ceiling bytes"));
             case CommandTag.CREATE_STEP ->
                     new Command.CreateStep(
                             task(in),

@@ -79,6 +79,7 @@ final class CommandTag {
     static final int SET_REPLICAS = 81;
     static final int START_NODE = 82;
     static final int EXPECT_HOST = 83;
+    static final int SET_MONITOR = 84;
 
     private CommandTag() {}
 }

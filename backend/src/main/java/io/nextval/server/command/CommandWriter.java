@@ -28,11 +28,11 @@ final class CommandWriter {
             write(out, of.command());
             out.closeLength(start);
         } else if (command instanceof LaterCommand later) {
- int start = open(out, later.tag());
- ticket(out, later.ticket());
- later.writeBody(out);
- out.closeLength(start);
-} else if (command instanceof Command.Ticketed ticketed) {
+            int start = open(out, later.tag());
+            ticket(out, later.ticket());
+            later.writeBody(out);
+            out.closeLength(start);
+        } else if (command instanceof Command.Ticketed ticketed) {
             int start = open(out, tag(ticketed));
             ticket(out, ticketed.ticket());
             writeTicketed(out, ticketed);
@@ -179,7 +179,7 @@ final class CommandWriter {
             out.writeSigned(budget.heapBytes());
             out.writeSigned(budget.dataBytes());
             out.writeSigned(budget.sideBytes());
-out.writeSigned(budget.ceilingBytes());
+            out.writeSigned(budget.ceilingBytes());
         }
     }
 

@@ -1,15 +1,13 @@
 package io.nextval.server.execute;
 
-import io.nextval.server.command.Advance;
-import io.nextval.server.state.GroupState;
-import io.nextval.wire.Notice;
-
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Advance;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.Account;
+import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
@@ -21,6 +19,7 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
@@ -40,8 +39,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs settle, void, forget and advance, which go through the log of the sequence's group, and settled,
- * which any node answers from its copy when that has all that was done before. Any thread.
+ * Runs settle, void, forget and advance, which go through the log of the sequence's group, and
+ * settled, which any node answers from its copy when that has all that was done before. Any thread.
  */
 final class AccountStatements {
     private static final int READING = Privileges.USAGE | Privileges.SELECT;
@@ -154,11 +153,12 @@ final class AccountStatements {
         Expression reason = call.reason();
         if (reason != null && value(reason, parameters).toString().isBlank()) {
             throw new SqlException(
-                    "22023", "the reason is empty", "", "Say why nothing has these numbers.", 0); }
-if (call.function() == Function.ADVANCE) {
-String why = reason == null ? "advance" : value(reason, parameters).toString();
-return new Advance(ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
-}
+                    "22023", "the reason is empty", "", "Say why nothing has these numbers.", 0);
+        }
+        if (call.function() == Function.ADVANCE) {
+            String why = reason == null ? "advance" : value(reason, parameters).toString();
+            return new Advance(ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
+        }
         return new Command.EndNumbers(
                 ticket,
                 sequence.schema(),
@@ -197,18 +197,31 @@ return new Advance(ticket, sequence.schema(), sequence.name(), numbers.get(0), w
         }
     }
 
-    /** @param last the account of the number {@code settled} */
-private record Found(SequenceInfo info, @Nullable Long settled, @Nullable Account last) {
-static Found of(GroupState state, SequenceInfo info) {
-Long settled = state.settled(info.id());
-return new Found(info, settled, settled == null ? null : state.account(info.id(), settled));
-}
+    /**
+     * @param last the account of the number {@code settled}
+     */
+    private record Found(SequenceInfo info, @Nullable Long settled, @Nullable Account last) {
+        static Found of(GroupState state, SequenceInfo info) {
+            Long settled = state.settled(info.id());
+            return new Found(
+                    info, settled, settled == null ? null : state.account(info.id(), settled));
+        }
 
-/** Says so if the answer is the end of a skipped range, and not a number that was drawn. */
-List<Notice> notices() {
-return last == null || last.span() == null ? List.of() : List.of(new Notice("00000", "numbers " + last.number() + " to " + last.last() + " were skipped: " + last.reason()));
-}
-}
+        /** Says so if the answer is the end of a skipped range, and not a number that was drawn. */
+        List<Notice> notices() {
+            return last == null || last.span() == null
+                    ? List.of()
+                    : List.of(
+                            new Notice(
+                                    "00000",
+                                    "numbers "
+                                            + last.number()
+                                            + " to "
+                                            + last.last()
+                                            + " were skipped: "
+                                            + last.reason()));
+        }
+    }
 
     private CompletableFuture<Frame> settled(AccountCall call, SequenceName name, Known known) {
         int slot = Slots.of(name.schema(), name.name());
@@ -233,7 +246,8 @@ return last == null || last.span() == null ? List.of() : List.of(new Notice("000
                                 return Failures.of(Denied.sequence(name.name()));
                             }
                             return found.info().definition().accounts()
-                                    ? CountedAnswer.result(call.label(), found.settled(), found.notices())
+                                    ? CountedAnswer.result(
+                                            call.label(), found.settled(), found.notices())
                                     : CountedAnswer.noAccounts(name);
                         });
     }

@@ -1,21 +1,20 @@
 package io.nextval.server.execute;
 
-import io.nextval.server.command.RestoreAccounts;
-import io.nextval.server.command.SetQuota;
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AlterSequenceQuota;
-
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetQuota;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
@@ -41,7 +40,9 @@ final class Commands {
                 || statement instanceof AlterSequence
                 || statement instanceof DropSequence
                 || statement instanceof CommentOnSequence
-                || statement instanceof AddKeys || statement instanceof AddAccounts || statement instanceof AlterSequenceQuota
+                || statement instanceof AddKeys
+                || statement instanceof AddAccounts
+                || statement instanceof AlterSequenceQuota
                 || statement instanceof CreateSchema
                 || statement instanceof DropSchema
                 || statement instanceof ForDatabase
@@ -165,10 +166,20 @@ final class Commands {
                     add.name().name(),
                     add.packed());
         } else if (statement instanceof AddAccounts add) {
-return new RestoreAccounts(ticket, schemas.of(add.name(), sessionSchema, Schemas.Use.ALTER).name(), add.name().name(), add.packed());
-} else if (statement instanceof AlterSequenceQuota quota) {
-return new SetQuota(ticket, schemas.of(quota.name(), sessionSchema, Schemas.Use.ALTER).name(), quota.name().name(), quota.keys(), quota.accounts());
-} else if (statement instanceof ForDatabase of) { return new Command.ForDatabase(
+            return new RestoreAccounts(
+                    ticket,
+                    schemas.of(add.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    add.name().name(),
+                    add.packed());
+        } else if (statement instanceof AlterSequenceQuota quota) {
+            return new SetQuota(
+                    ticket,
+                    schemas.of(quota.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    quota.name().name(),
+                    quota.keys(),
+                    quota.accounts());
+        } else if (statement instanceof ForDatabase of) {
+            return new Command.ForDatabase(
                     of.database(), of(of.statement(), ticket, sessionSchema, known));
         } else if (statement instanceof UseSequence use) {
             String schema = schemas.of(use.name(), sessionSchema, Schemas.Use.FUNCTION).name();

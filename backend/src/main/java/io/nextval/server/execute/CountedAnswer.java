@@ -50,12 +50,15 @@ record CountedAnswer(String label, Function function, int asked) {
     }
 
     /** Of advance, the value is the sequence's last one, and NULL if it has none yet. */
-private Frame shown(Frame frame) {
-if (frame instanceof Granted granted) { return result(granted.first()); }
-return frame instanceof Result done ? result(label, null, done.notices()) : frame;
-}
+    private Frame shown(Frame frame) {
+        if (frame instanceof Granted granted) {
+            return result(granted.first());
+        }
+        return frame instanceof Result done ? result(label, null, done.notices()) : frame;
+    }
 
-private Result result(long count) { if (function == Function.FORGET || function == Function.ADVANCE || count == asked) {
+    private Result result(long count) {
+        if (function == Function.FORGET || function == Function.ADVANCE || count == asked) {
             return result(label, count, List.of());
         }
         String state = function == Function.VOID ? "void" : "settled";

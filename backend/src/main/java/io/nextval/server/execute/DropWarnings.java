@@ -12,6 +12,7 @@ import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.Slots;
 import io.nextval.wire.Notice;
 import io.nextval.wire.SlotRun;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,9 @@ final class DropWarnings {
     private final ClusterView view;
     private final Executor counters;
 
-    /** @param counters where the sequences of a schema may be looked at, a million perhaps */
+    /**
+     * @param counters where the sequences of a schema may be looked at, a million perhaps
+     */
     DropWarnings(ClusterView view, Executor counters) {
         this.view = view;
         this.counters = counters;
@@ -51,26 +54,52 @@ final class DropWarnings {
         }
         return new Statements.Later(
                 CompletableFuture.allOf(reads.toArray(new CompletableFuture<?>[0]))
-                        .thenApplyAsync(done -> warned(drop, reads.stream().flatMap(read -> read.join().stream()).toList()), counters));
+                        .thenApplyAsync(
+                                done ->
+                                        warned(
+                                                drop,
+                                                reads.stream()
+                                                        .flatMap(read -> read.join().stream())
+                                                        .toList()),
+                                counters));
     }
 
     private CompletableFuture<List<SequenceInfo>> named(GroupMember member, List<Target> all) {
         List<SlotRun> slots = view.topology().slots();
         List<Target> here =
-                all.stream().distinct().filter(name -> ReferenceCheck.group(slots, Slots.of(name.schema(), name.name())) == member.group()).toList();
+                all.stream()
+                        .distinct()
+                        .filter(
+                                name ->
+                                        ReferenceCheck.group(
+                                                        slots, Slots.of(name.schema(), name.name()))
+                                                == member.group())
+                        .toList();
         return here.isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
-                : read(member, state -> here.stream().map(name -> state.sequenceInfo(name.schema(), name.name())).filter(Objects::nonNull).toList());
+                : read(
+                        member,
+                        state ->
+                                here.stream()
+                                        .map(name -> state.sequenceInfo(name.schema(), name.name()))
+                                        .filter(Objects::nonNull)
+                                        .toList());
     }
 
-    private CompletableFuture<List<SequenceInfo>> inSchemas(GroupMember member, Set<String> schemas) {
+    private CompletableFuture<List<SequenceInfo>> inSchemas(
+            GroupMember member, Set<String> schemas) {
         return read(member, GroupState::sequenceList)
                 .thenApplyAsync(
                         list -> {
                             List<SequenceInfo> holders = new ArrayList<>();
-                            list.forEach(0, info -> {
-                                if (schemas.contains(info.schema()) && !info.holdings().equals(Holdings.NONE)) { holders.add(info); }
-                            });
+                            list.forEach(
+                                    0,
+                                    info -> {
+                                        if (schemas.contains(info.schema())
+                                                && !info.holdings().equals(Holdings.NONE)) {
+                                            holders.add(info);
+                                        }
+                                    });
                             return holders;
                         },
                         counters);
@@ -80,7 +109,8 @@ final class DropWarnings {
     private <T> CompletableFuture<T> read(GroupMember member, Function<GroupState, T> reader) {
         return member.leader().isEmpty()
                 ? CompletableFuture.supplyAsync(() -> member.lastKnown(reader), counters)
-                : member.read(reader).exceptionallyAsync(silent -> member.lastKnown(reader), counters);
+                : member.read(reader)
+                        .exceptionallyAsync(silent -> member.lastKnown(reader), counters);
     }
 
     private static Statements.Outcome warned(Statements.Proposed drop, List<SequenceInfo> dropped) {
@@ -91,6 +121,9 @@ final class DropWarnings {
                         dropped.stream().mapToLong(info -> info.holdings().accounts()).sum());
         return loss == null
                 ? drop
-                : new Statements.Proposed(drop.group(), drop.command(), drop.wording().and(new Notice(loss.sqlState(), loss.message())));
+                : new Statements.Proposed(
+                        drop.group(),
+                        drop.command(),
+                        drop.wording().and(new Notice(loss.sqlState(), loss.message())));
     }
 }

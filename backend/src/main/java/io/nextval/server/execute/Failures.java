@@ -59,7 +59,7 @@ final class Failures {
             case CREATIONS -> olderNodes("sequences can not be created together before all");
             case REPLICAS -> olderNodes("REPLICAS cannot be set to 3 before all");
             case STAMPS -> olderNodes("this statement cannot run before all");
-case BUDGETS -> olderNodes("a memory budget cannot be set before all");
+            case BUDGETS -> olderNodes("a memory budget cannot be set before all");
         };
     }
 

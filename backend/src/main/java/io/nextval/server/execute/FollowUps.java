@@ -1,11 +1,10 @@
 package io.nextval.server.execute;
 
-import io.nextval.server.command.Advance;
-import io.nextval.server.command.SetQuota;
-
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.Tasks;
+import io.nextval.server.command.Advance;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.SetQuota;
 import io.nextval.server.command.Target;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.state.Answer;
@@ -75,9 +74,11 @@ final class FollowUps {
             return new Target(c.schema(), c.name());
         } else if (command instanceof Command.AddKeys c) {
             return new Target(c.schema(), c.name());
-        } else if (command instanceof Advance c) { return new Target(c.schema(), c.name());
-} else if (command instanceof SetQuota c) { return new Target(c.schema(), c.name());
-} else if (command instanceof Command.NumberFor c) {
+        } else if (command instanceof Advance c) {
+            return new Target(c.schema(), c.name());
+        } else if (command instanceof SetQuota c) {
+            return new Target(c.schema(), c.name());
+        } else if (command instanceof Command.NumberFor c) {
             return new Target(c.schema(), c.name());
         } else if (command instanceof Command.SetValue c) {
             return new Target(c.schema(), c.name());

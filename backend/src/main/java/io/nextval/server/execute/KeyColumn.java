@@ -1,7 +1,5 @@
 package io.nextval.server.execute;
 
-import io.nextval.wire.Notice;
-
 import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.frontend.Replies;
 import io.nextval.server.observe.EntryTimes;
@@ -12,6 +10,7 @@ import io.nextval.sql.statement.SelectItem;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
@@ -59,7 +58,11 @@ record KeyColumn(String label, String type) {
 
     private Frame shown(Frame frame) {
         if (frame instanceof Granted granted) {
-            return row(granted.first(), List.of()); } else if (frame instanceof Result warned && warned.rows().get(0).get(0) instanceof Long number) { return row(number, warned.notices()); }
+            return row(granted.first(), List.of());
+        } else if (frame instanceof Result warned
+                && warned.rows().get(0).get(0) instanceof Long number) {
+            return row(number, warned.notices());
+        }
         if (frame instanceof Failure failure && failure.retry() == Retry.UNKNOWN) {
             return new Failure(
                     "57P03",

@@ -1,8 +1,7 @@
 package io.nextval.server.execute;
 
-import io.nextval.server.command.RestoreAccounts;
-
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RestoreAccounts;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceInfo;

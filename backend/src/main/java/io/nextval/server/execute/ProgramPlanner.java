@@ -1,16 +1,15 @@
 package io.nextval.server.execute;
 
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AlterSequenceQuota;
-
 import io.nextval.server.catalog.view.PgSettings;
 import io.nextval.server.state.Slots;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
@@ -90,9 +89,11 @@ final class ProgramPlanner {
             return alter("COMMENT", comment.name(), false, sessionSchema, schemas);
         } else if (statement instanceof AddKeys add) {
             return alter("ALTER SEQUENCE", add.name(), true, sessionSchema, schemas);
-        } else if (statement instanceof AddAccounts add) { return alter("ALTER SEQUENCE", add.name(), false, sessionSchema, schemas);
-} else if (statement instanceof AlterSequenceQuota quota) { return alter("ALTER SEQUENCE", quota.name(), false, sessionSchema, schemas);
-} else if (statement instanceof ShowKeys show) {
+        } else if (statement instanceof AddAccounts add) {
+            return alter("ALTER SEQUENCE", add.name(), false, sessionSchema, schemas);
+        } else if (statement instanceof AlterSequenceQuota quota) {
+            return alter("ALTER SEQUENCE", quota.name(), false, sessionSchema, schemas);
+        } else if (statement instanceof ShowKeys show) {
             return query(show, KeyParts.COLUMNS, List.of());
         } else if (statement instanceof DropSequence drop) {
             return drop(drop, sessionSchema, schemas);

@@ -1,17 +1,16 @@
 package io.nextval.server.execute;
 
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AlterSequenceQuota;
-
 import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.frontend.Replies;
 import io.nextval.server.observe.AuditLog;
 import io.nextval.server.observe.Events;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.AlterUser;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
@@ -73,9 +72,11 @@ record StatementNote(AuditLog.Event event, String object, ClientInfo client, Lis
             return "COMMENT ON SEQUENCE " + name(comment.name(), schema);
         } else if (statement instanceof AddKeys add) {
             return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD KEYS";
-        } else if (statement instanceof AddAccounts add) { return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD ACCOUNTS";
-} else if (statement instanceof AlterSequenceQuota quota) { return "ALTER SEQUENCE " + name(quota.name(), schema) + " QUOTA";
-} else if (statement instanceof CreateSchema create) {
+        } else if (statement instanceof AddAccounts add) {
+            return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD ACCOUNTS";
+        } else if (statement instanceof AlterSequenceQuota quota) {
+            return "ALTER SEQUENCE " + name(quota.name(), schema) + " QUOTA";
+        } else if (statement instanceof CreateSchema create) {
             return "CREATE SCHEMA " + create.name();
         } else if (statement instanceof DropSchema drop) {
             return "DROP SCHEMA " + String.join(", ", drop.names());

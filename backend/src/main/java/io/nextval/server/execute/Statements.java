@@ -66,7 +66,7 @@ final class Statements implements AutoCloseable {
     private final BacktickNames backticks;
     private final KeyNumbers keys;
     private final KeyParts parts;
-private final DropWarnings drops;
+    private final DropWarnings drops;
 
     /**
      * @param parsers where to go on with a statement that waited for the catalog
@@ -81,7 +81,7 @@ private final DropWarnings drops;
         this.users = new UserStatements(view);
         this.keys = new KeyNumbers(view);
         this.parts = new KeyParts(view);
-this.drops = new DropWarnings(view, parsers);
+        this.drops = new DropWarnings(view, parsers);
         this.cluster = new ClusterStatements(view);
         this.accounts = new AccountStatements(view);
     }
@@ -287,7 +287,11 @@ this.drops = new DropWarnings(view, parsers);
             }
             return UserStatements.takes(statement)
                     ? users.outcome(statement, ticket, group, schema, known)
-                    : drops.warned(new Commands.Planned(group, Commands.actor(statement, schema, known)) .proposed( Commands.of(statement, ticket, schema, known), Wording.of(statement, schema, known.schemas())));
+                    : drops.warned(
+                            new Commands.Planned(group, Commands.actor(statement, schema, known))
+                                    .proposed(
+                                            Commands.of(statement, ticket, schema, known),
+                                            Wording.of(statement, schema, known.schemas())));
         } catch (CommandFormatException e) {
             throw Commands.tooLarge(e);
         }

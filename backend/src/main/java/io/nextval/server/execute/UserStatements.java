@@ -3,6 +3,7 @@ package io.nextval.server.execute;
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.SetMonitor;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.session.Scram;
 import io.nextval.server.state.SequenceInfo;
@@ -26,6 +27,7 @@ import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +84,12 @@ final class UserStatements {
         } else if (statement instanceof DropUser drop) {
             requireSuperuser(known.actor(), "drop", "drop");
             return drop(drop, ticket, planned, known.users());
+        } else if (statement instanceof GrantMonitor grant) {
+            List<String> names = new ArrayList<>();
+            for (UserReference member : grant.members()) {
+                names.add(known.users().of(member).name());
+            }
+            return planned.proposed(new SetMonitor(ticket, names, !grant.revoke()));
         } else if (statement instanceof Grant grant) {
             return GrantStatements.outcome(grant, ticket, sessionSchema, planned, known);
         }

@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 /** A client's request on its way through the log, and its answer on the way back. */
 final class WireProposal implements Proposal {
     /** The first version of the wire protocol in which SetValue may be answered with a warning. */
-private static final int WARNED_SETVAL_VERSION = 5;
+    private static final int WARNED_SETVAL_VERSION = 5;
 
-private final Command command;
+    private final Command command;
     private final Wording wording;
     private final GroupMember member;
     private final FollowUps followUps;
@@ -136,9 +136,14 @@ private final Command command;
         if (answer instanceof Answer.Granted g) {
             return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap());
         } else if (answer instanceof Answer.Warned w) {
-boolean readable = command instanceof Command.NumberFor || replies.client().version() >= WARNED_SETVAL_VERSION;
-return readable ? CountedAnswer.result("value", w.value().first(), notices(List.of(w.warning()))) : frame(w.value());
-} else if (answer instanceof Answer.Reserved r) {
+            boolean readable =
+                    command instanceof Command.NumberFor
+                            || replies.client().version() >= WARNED_SETVAL_VERSION;
+            return readable
+                    ? CountedAnswer.result(
+                            "value", w.value().first(), notices(List.of(w.warning())))
+                    : frame(w.value());
+        } else if (answer instanceof Answer.Reserved r) {
             return new Reserved(
                     r.sequenceId(),
                     r.first(),

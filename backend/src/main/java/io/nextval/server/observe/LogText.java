@@ -8,6 +8,13 @@ public final class LogText {
 
     private LogText() {}
 
+    /** The text as {@link #append} writes it, for a message of one line. */
+    public static String quoted(String value) {
+        StringBuilder line = new StringBuilder();
+        append(line, value, 300);
+        return line.toString();
+    }
+
     /** In quotes, with what could end the line or the quotes escaped, and cut if it is long. */
     public static void append(StringBuilder line, String value, int charsMax) {
         line.append('"');

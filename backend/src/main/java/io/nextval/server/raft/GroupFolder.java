@@ -1,8 +1,5 @@
 package io.nextval.server.raft;
 
-import java.io.File;
-import java.util.Arrays;
-
 import io.nextval.server.transport.ReceivedConfiguration;
 import io.nextval.server.transport.SpareVote;
 
@@ -11,12 +8,14 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 

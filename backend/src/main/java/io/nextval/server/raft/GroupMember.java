@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.File;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -247,7 +245,12 @@ public final class GroupMember implements AutoCloseable {
             return allReadStamps(d);
         } else if (kind == LaterCommands.KEYS) {
             // So that the first accounts of a new cluster have their times.
-            return allReadStamps(d).thenCompose(yes -> yes ? CompletableFuture.completedFuture(true) : link.allRead(kind, voters(), d.getId()));
+            return allReadStamps(d)
+                    .thenCompose(
+                            yes ->
+                                    yes
+                                            ? CompletableFuture.completedFuture(true)
+                                            : link.allRead(kind, voters(), d.getId()));
         }
         Command asked = command instanceof Command.As as ? as.command() : command;
         String leaving = asked instanceof Command.RemoveNode remove ? remove.node() : "";
@@ -262,10 +265,13 @@ public final class GroupMember implements AutoCloseable {
 
     private CompletableFuture<Boolean> allReadStamps(RaftServer.Division d) {
         return link.allRead(LaterCommands.STAMPS, votersAndLearners(), d.getId())
-                .thenApply(yes -> {
-                    if (yes) { proposer.stamp(); }
-                    return yes;
-                });
+                .thenApply(
+                        yes -> {
+                            if (yes) {
+                                proposer.stamp();
+                            }
+                            return yes;
+                        });
     }
 
     /**
@@ -397,7 +403,9 @@ public final class GroupMember implements AutoCloseable {
     /** Size of the log's files, 0 if they can not be read. Looks into the folder. */
     public long logBytes() {
         RaftServer.Division d = division;
-        return d == null ? 0 : GroupFolder.logBytes(d.getRaftStorage().getStorageDir().getCurrentDir());
+        return d == null
+                ? 0
+                : GroupFolder.logBytes(d.getRaftStorage().getStorageDir().getCurrentDir());
     }
 
     /** When the entries of the log were on the disk, and committed. */
@@ -442,10 +450,13 @@ public final class GroupMember implements AutoCloseable {
     /** On the applying thread: an entry is in the state. */
     void applied(Batch batch, GroupState state) {
         stampIfReadable(state);
-reads.applied(batch, state);
-}
+        reads.applied(batch, state);
+    }
 
-private void stampIfReadable(GroupState state) { if (LaterCommands.STAMPS.isIn(state)) { proposer.stamp(); }
+    private void stampIfReadable(GroupState state) {
+        if (LaterCommands.STAMPS.isIn(state)) {
+            proposer.stamp();
+        }
     }
 
     /** False if Ratis gave the group up, which nothing but a restart of the node mends. */
@@ -487,7 +498,7 @@ private void stampIfReadable(GroupState state) { if (LaterCommands.STAMPS.isIn(s
         LOG.info("group {}: leading", group);
         leadingSinceNanos = System.nanoTime();
         stampIfReadable(state());
-proposer.lead(stateTimeMillis);
+        proposer.lead(stateTimeMillis);
         vacancy.end();
         followIfOvertaken();
     }

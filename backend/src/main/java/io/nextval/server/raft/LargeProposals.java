@@ -1,9 +1,9 @@
 package io.nextval.server.raft;
 
 import io.nextval.server.command.Advance;
-import io.nextval.server.command.RestoreAccounts;
-
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetMonitor;
 import io.nextval.server.observe.EntryTimes;
 import io.nextval.server.state.Answer;
 
@@ -27,7 +27,10 @@ final class LargeProposals {
             return isLarge(as.command());
         }
         return command instanceof Command.CommentSequence
-                || command instanceof Command.AddKeys || command instanceof RestoreAccounts || command instanceof Advance
+                || command instanceof Command.AddKeys
+                || command instanceof RestoreAccounts
+                || command instanceof Advance
+                || command instanceof SetMonitor
                 || command instanceof Command.BeginTask
                 || command instanceof Command.GrantOnSequence
                 || command instanceof Command.GrantOnSchema

@@ -1,10 +1,9 @@
 package io.nextval.server.raft;
 
-import io.nextval.server.command.LaterCommand;
-import io.nextval.server.command.SetBudget;
-
 import io.nextval.server.command.Command;
+import io.nextval.server.command.LaterCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetBudget;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 
@@ -54,7 +53,9 @@ public enum LaterCommands {
         if (isOfKeys(asked instanceof Command.ForDatabase of ? of.command() : asked)) {
             return KEYS;
         }
-        if (asked instanceof LaterCommand) { return STAMPS; } else if (asked instanceof SetBudget) {
+        if (asked instanceof LaterCommand) {
+            return STAMPS;
+        } else if (asked instanceof SetBudget) {
             return BUDGETS;
         } else if (asked instanceof Command.ForDatabase || asked instanceof Command.UseSequence) {
             return DATABASES;
@@ -102,7 +103,7 @@ public enum LaterCommands {
             case REPLICAS ->
                     state.replicasSetting() == Replicas.EXPLICIT_THREE || BUDGETS.isIn(state);
             case BUDGETS -> state.memory().budget().isSet();
-case STAMPS -> state.stamped() || BUDGETS.isIn(state);
+            case STAMPS -> state.stamped() || BUDGETS.isIn(state);
         };
     }
 }

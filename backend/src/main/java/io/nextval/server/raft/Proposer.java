@@ -62,7 +62,7 @@ final class Proposer implements AutoCloseable {
     private final Log log;
     private volatile boolean leading;
     private volatile boolean closed;
-private volatile boolean stamps;
+    private volatile boolean stamps;
 
     /** {@code turns} runs one task after the other, like an event loop. */
     Proposer(Executor turns, Log log) {
@@ -165,7 +165,7 @@ private volatile boolean stamps;
         inFlight.incrementAndGet();
         PendingBatch batch = new PendingBatch(this, proposals);
         long wallMillis = stamps ? Batch.stamp(System.currentTimeMillis()) : 0;
-log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);
+        log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);
     }
 
     private void refuseWaiting() {

@@ -1,14 +1,15 @@
 package io.nextval.server.state;
 
-import java.util.Objects;
-
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * What a sequence knows of one of its numbers, or of a range that it skipped. Immutable.
  *
  * <p>Times are the leader's wall clock in milliseconds since 1970, or 0 if unknown. A user is an id
- * of the catalog, 0 for somebody who did not log in, or below 0 for {@link AccountList#restoredUser}.
+ * of the catalog, 0 for somebody who did not log in, or below 0 for {@link
+ * AccountList#restoredUser}.
  *
  * @param number the first number, if this is a range
  * @param drawnMillis when it was drawn or skipped
@@ -69,8 +70,10 @@ public record Account(
     }
 
     /** The account of numbers that were just skipped. */
-    public static Account skipped(long first, Span span, long wallMillis, long user, String reason) {
-        return new Account(first, wallMillis, user, null, State.SKIPPED, wallMillis, user, reason, span);
+    public static Account skipped(
+            long first, Span span, long wallMillis, long user, String reason) {
+        return new Account(
+                first, wallMillis, user, null, State.SKIPPED, wallMillis, user, reason, span);
     }
 
     public boolean open() {
@@ -105,13 +108,15 @@ public record Account(
     }
 
     public Account withKey(String text) {
-        return new Account(number, drawnMillis, drawer, text, state, endedMillis, ender, reason, span);
+        return new Account(
+                number, drawnMillis, drawer, text, state, endedMillis, ender, reason, span);
     }
 
     /** A part of this skipped range. */
     public Account part(long first, long last) {
         Span part = new Span(last, Objects.requireNonNull(span).step());
-        return new Account(first, drawnMillis, drawer, key, state, endedMillis, ender, reason, part);
+        return new Account(
+                first, drawnMillis, drawer, key, state, endedMillis, ender, reason, part);
     }
 
     /** The same account with unknown times. */

@@ -63,8 +63,8 @@ public sealed interface Answer {
     }
 
     /**
-     * So many of the sequences were created, from the first on, and the next one could not be; or so
-     * many accounts were added or changed.
+     * So many of the sequences were created, from the first on, and the next one could not be; or
+     * so many accounts were added or changed.
      */
     record Created(int count) implements Answer {}
 

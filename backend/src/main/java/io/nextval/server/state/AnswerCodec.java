@@ -18,7 +18,7 @@ public final class AnswerCodec {
     private static final int RESERVED = 6;
     private static final int HELD = 7;
     private static final int CREATED = 8;
-private static final int WARNED = 9;
+    private static final int WARNED = 9;
 
     private static final int TEXT_BYTES_MAX = 16_384;
 
@@ -55,11 +55,11 @@ private static final int WARNED = 9;
             out.writeByte(CREATED);
             out.writeUnsigned(created.count());
         } else if (answer instanceof Answer.Warned warned) {
-out.writeByte(WARNED);
-writeGranted(out, warned.value());
-out.writeText(warned.warning().sqlState());
-out.writeText(warned.warning().message());
-} else if (answer instanceof Answer.Held held) {
+            out.writeByte(WARNED);
+            writeGranted(out, warned.value());
+            out.writeText(warned.warning().sqlState());
+            out.writeText(warned.warning().message());
+        } else if (answer instanceof Answer.Held held) {
             out.writeByte(HELD);
             out.writeUnsigned(held.untilLogMillis());
             write(out, held.answer());
@@ -109,7 +109,7 @@ out.writeText(warned.warning().message());
             case GRANTED -> readGranted(in, false);
             case GRANTED_WRAPPING -> readGranted(in, true);
             case DONE -> readDone(in);
-case WARNED -> readWarned(in);
+            case WARNED -> readWarned(in);
             case REJECTED ->
                     new Answer.Rejected(
                             text(in, "SQLSTATE"),
@@ -126,11 +126,12 @@ case WARNED -> readWarned(in);
     }
 
     private static Answer readWarned(ByteReader in) {
-in.require(in.readByte("answer tag") == GRANTED, "a warning without a value,");
-return new Answer.Warned(readGranted(in, false), new NoticeText(text(in, "SQLSTATE"), text(in, "message")));
-}
+        in.require(in.readByte("answer tag") == GRANTED, "a warning without a value,");
+        return new Answer.Warned(
+                readGranted(in, false), new NoticeText(text(in, "SQLSTATE"), text(in, "message")));
+    }
 
-private static Answer.Granted readGranted(ByteReader in, boolean wrapping) {
+    private static Answer.Granted readGranted(ByteReader in, boolean wrapping) {
         long sequenceId = in.readSigned("sequence id");
         long first = in.readSigned("first value");
         long count = in.readUpTo(Long.MAX_VALUE, "count");

@@ -1,16 +1,14 @@
 package io.nextval.server.state;
 
 import io.nextval.server.command.Advance;
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.LaterCommand;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
 import io.nextval.server.command.RestoreAccounts;
 import io.nextval.server.command.SetBudget;
 import io.nextval.server.command.SetQuota;
-import io.nextval.server.state.sequences.KeyCommands;
-
-import io.nextval.server.command.Batch;
-import io.nextval.server.command.Command;
-import io.nextval.server.command.NodeRecord;
-import io.nextval.server.command.Replicas;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
@@ -21,6 +19,7 @@ import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.clients.SecretNumber;
 import io.nextval.server.state.sequences.AccountCommands;
 import io.nextval.server.state.sequences.DatabaseCommands;
+import io.nextval.server.state.sequences.KeyCommands;
 import io.nextval.server.state.sequences.ListedSequences;
 import io.nextval.server.state.sequences.Locks;
 import io.nextval.server.state.sequences.Sequence;
@@ -68,7 +67,7 @@ public final class GroupState {
     private final SequenceCommands commands;
     private final DatabaseCommands ofDatabases;
     private final AccountCommands ofAccounts;
-private final KeyCommands ofKeys;
+    private final KeyCommands ofKeys;
     private final TaskSteps steps;
     private final ClientTable clients = new ClientTable();
     private final GroupMemory memory;
@@ -85,7 +84,7 @@ private final KeyCommands ofKeys;
         commands = new SequenceCommands(sequences, locks);
         ofDatabases = new DatabaseCommands(sequences, commands);
         ofAccounts = new AccountCommands(sequences);
-ofKeys = new KeyCommands(sequences, commands);
+        ofKeys = new KeyCommands(sequences, commands);
         steps = new TaskSteps(sequences, locks);
         memory = new GroupMemory(catalog, sequences, clients);
         publishSizes();
@@ -138,8 +137,10 @@ ofKeys = new KeyCommands(sequences, commands);
         long now = Math.max(logTimeMillis, batch.logTimeMillis());
         long entry = Math.addExact(appliedEntries, 1);
         clients.evictIdle(now);
-sequences.accountBook().at(batch.wallMillis());
-if (batch.wallMillis() != 0) { stamp(now); }
+        sequences.accountBook().at(batch.wallMillis());
+        if (batch.wallMillis() != 0) {
+            stamp(now);
+        }
         sequences.begin(now);
         if (group == CATALOG_GROUP) {
             catalog.forget(now);
@@ -160,11 +161,14 @@ if (batch.wallMillis() != 0) { stamp(now); }
     }
 
     /** From here on all replicas are of a version that reads stamps. */
-private void stamp(long now) {
-if (!sequences.stamped()) { sequences.setStamped(); sequences.keyOwners().restoreFromAccounts(now); }
-}
+    private void stamp(long now) {
+        if (!sequences.stamped()) {
+            sequences.setStamped();
+            sequences.keyOwners().restoreFromAccounts(now);
+        }
+    }
 
-void publishSizes() {
+    void publishSizes() {
         memory.publish();
         keyCount = sequences.keys().table().size();
     }
@@ -250,10 +254,17 @@ void publishSizes() {
         } else if (command instanceof Command.EndNumbers end) {
             return ofAccounts.end(end, caller);
         } else if (command instanceof Command.ForgetNumbers forget) {
-            return ofAccounts.forget(forget, caller); } else if (command instanceof LaterCommand) { stamp(now); }
-if (command instanceof Advance advance) { return commands.advance(advance, caller, now);
-} else if (command instanceof RestoreAccounts add) { return ofAccounts.add(add, caller, now);
-} else if (command instanceof SetQuota quota) { return commands.setQuota(quota, caller); }
+            return ofAccounts.forget(forget, caller);
+        } else if (command instanceof LaterCommand) {
+            stamp(now);
+        }
+        if (command instanceof Advance advance) {
+            return commands.advance(advance, caller, now);
+        } else if (command instanceof RestoreAccounts add) {
+            return ofAccounts.add(add, caller, now);
+        } else if (command instanceof SetQuota quota) {
+            return commands.setQuota(quota, caller);
+        }
         return group == CATALOG_GROUP
                 ? catalog.execute(command, caller, now)
                 : Refusals.otherKindOfGroup(group, false);
@@ -265,7 +276,9 @@ if (command instanceof Advance advance) { return commands.advance(advance, calle
         } else if (command instanceof Command.Barrier) {
             return Answers.DONE;
         } else if (command instanceof SetBudget set) {
-            memory.set(new MemoryBudget(set.heapBytes(), set.dataBytes(), set.sideBytes(), set.ceilingBytes()));
+            memory.set(
+                    new MemoryBudget(
+                            set.heapBytes(), set.dataBytes(), set.sideBytes(), set.ceilingBytes()));
             sequences.keys().sweepAhead(now);
             return Answers.DONE;
         } else if (command instanceof Command.NumberFor number && group != CATALOG_GROUP) {
@@ -401,9 +414,11 @@ if (command instanceof Advance advance) { return commands.advance(advance, calle
     }
 
     /** See {@link SequenceTable#stamped}. Any thread. */
-public boolean stamped() { return sequences.stamped(); }
+    public boolean stamped() {
+        return sequences.stamped();
+    }
 
-/** Whether the log had a command that came with keys, so that all members can read them. */
+    /** Whether the log had a command that came with keys, so that all members can read them. */
     public boolean knowsKeys() {
         return sequences.knowsKeys();
     }
@@ -445,7 +460,9 @@ public boolean stamped() { return sequences.stamped(); }
      */
     public Answer moveOn(SequenceName name, long value, boolean called, String reason) {
         Sequence sequence = sequences.find(name);
-        return sequence == null ? Refusals.unknownRelation(name) : commands.moveOn(sequence, value, called, reason);
+        return sequence == null
+                ? Refusals.unknownRelation(name)
+                : commands.moveOn(sequence, value, called, reason);
     }
 
     /** The sequence with this id, null if there is none. The applying thread only. */

@@ -23,7 +23,10 @@ public record Holdings(long keys, long accounts, @Nullable Long forgotten, Quota
                         + (accounts == 0 ? "" : counted(accounts, "account"));
         return new NoticeText(
                 Answer.FORGOTTEN,
-                "forgot " + lost + " of " + what
+                "forgot "
+                        + lost
+                        + " of "
+                        + what
                         + (keys == 0 ? "" : "; a forgotten key gets a new number"));
     }
 

@@ -12,7 +12,8 @@ package io.nextval.server.state;
  */
 public record MemoryBudget(long heapBytes, long dataBytes, long sideBytes, long ceilingBytes) {
     /** Before the log has set one: only the fixed {@link StateLimits} apply. */
-    public static final MemoryBudget NONE = new MemoryBudget(0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final MemoryBudget NONE =
+            new MemoryBudget(0, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
     /** Whether the log has set a budget. */
     public boolean isSet() {

@@ -37,7 +37,8 @@ public final class Refusals {
                 "54000",
                 noMemoryFor(what),
                 "Nothing was changed. The smallest heap in the cluster sets the budget.",
-                "Ask an operator to give every node a larger heap, or to free memory:" + " \"nextval status\" names the largest consumers.");
+                "Ask an operator to give every node a larger heap, or to free memory:"
+                        + " \"nextval status\" names the largest consumers.");
     }
 
     static Answer otherKindOfGroup(int group, boolean catalog) {

@@ -38,7 +38,8 @@ public record SequenceInfo(
         long owner,
         List<Grant> grants,
         long drawnLastHour,
-        long drawnLastDay, Holdings holdings) {
+        long drawnLastDay,
+        Holdings holdings) {
     public SequenceInfo {
         grants = List.copyOf(grants);
     }

@@ -34,8 +34,10 @@ final class SnapshotReader {
             long dataBytes = in.readUpTo(Long.MAX_VALUE, "data bytes");
             long sideBytes = in.readUpTo(Long.MAX_VALUE, "side bytes");
             long ceilingBytes = in.readUpTo(Long.MAX_VALUE, "ceiling bytes");
-state.memory().set(new MemoryBudget(heapBytes, dataBytes, sideBytes, ceilingBytes));
-if (in.readBoolean("is stamped")) { state.sequences().setStamped(); }
+            state.memory().set(new MemoryBudget(heapBytes, dataBytes, sideBytes, ceilingBytes));
+            if (in.readBoolean("is stamped")) {
+                state.sequences().setStamped();
+            }
         }
         CatalogCodec.read(in, version, state.catalog(), logTimeMillis);
         boolean isCatalog = state.group() == GroupState.CATALOG_GROUP;

@@ -51,8 +51,8 @@ public final class SnapshotWriter {
             before.writeUnsigned(budget.heapBytes());
             before.writeUnsigned(budget.dataBytes());
             before.writeUnsigned(budget.sideBytes());
-before.writeUnsigned(budget.ceilingBytes());
-before.writeBoolean(state.stamped());
+            before.writeUnsigned(budget.ceilingBytes());
+            before.writeBoolean(state.stamped());
         }
         CatalogCodec.write(before, version, state.catalog());
         SequenceTableCodec.writeBefore(before, table);

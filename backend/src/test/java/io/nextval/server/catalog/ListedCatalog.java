@@ -1,7 +1,5 @@
 package io.nextval.server.catalog;
 
-import io.nextval.server.state.Holdings;
-
 import io.nextval.server.catalog.run.CatalogSource;
 import io.nextval.server.catalog.run.CatalogState;
 import io.nextval.server.catalog.run.NodeRow;
@@ -10,6 +8,7 @@ import io.nextval.server.catalog.run.SessionInfo;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.figures.ClusterReport;
 import io.nextval.server.observe.Events.Event;
+import io.nextval.server.state.Holdings;
 import io.nextval.server.state.KnownNode;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.server.state.SequenceInfo;
@@ -78,7 +77,8 @@ final class ListedCatalog implements CatalogSource {
                         0,
                         List.of(),
                         0,
-                        0, Holdings.NONE),
+                        0,
+                        Holdings.NONE),
                 group);
     }
 

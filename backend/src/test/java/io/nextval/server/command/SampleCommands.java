@@ -34,10 +34,18 @@ final class SampleCommands {
         all.addAll(keys());
         all.addAll(creations());
         all.add(new SetBudget(1, 0, Long.MAX_VALUE, 7));
-Ticket ticket = new Ticket(1, 2, 1);
-all.add(new Advance(ticket, "public", "bills", -5, "migrated"));
-all.add(new SetQuota(ticket, "public", "bills", null, -1L));
-all.add(new RestoreAccounts(ticket, "public", "bills", new AccountBatch(false, List.of(AccountEntry.stored(1, "ä"))).pack().get(0)));
+        Ticket ticket = new Ticket(1, 2, 1);
+        all.add(new SetMonitor(ticket, List.of("prometheus"), true));
+        all.add(new Advance(ticket, "public", "bills", -5, "migrated"));
+        all.add(new SetQuota(ticket, "public", "bills", null, -1L));
+        all.add(
+                new RestoreAccounts(
+                        ticket,
+                        "public",
+                        "bills",
+                        new AccountBatch(false, List.of(AccountEntry.stored(1, "ä")))
+                                .pack()
+                                .get(0)));
         return all;
     }
 

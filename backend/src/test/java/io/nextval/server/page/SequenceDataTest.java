@@ -1,12 +1,11 @@
 package io.nextval.server.page;
 
-import io.nextval.server.state.Holdings;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.http.HttpQuestion;
 import io.nextval.server.page.SequenceIndex.Row;
+import io.nextval.server.state.Holdings;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -31,8 +30,19 @@ final class SequenceDataTest {
                 new SequenceDefinition(DataType.BIGINT, 1, 1, 1, 100, false, 1, true);
         return new Row(
                 new SequenceInfo(
-                        last, schema, name, hundred, last, true, 0, null, owner, List.of(), drawn,
-                        drawn, Holdings.NONE),
+                        last,
+                        schema,
+                        name,
+                        hundred,
+                        last,
+                        true,
+                        0,
+                        null,
+                        owner,
+                        List.of(),
+                        drawn,
+                        drawn,
+                        Holdings.NONE),
                 1);
     }
 

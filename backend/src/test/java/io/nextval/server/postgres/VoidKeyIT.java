@@ -46,7 +46,7 @@ import java.util.regex.Pattern;
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class VoidKeyIT {
-    private static final String VOID = "01NV2";
+    private static final String VOID = "01NV3";
     private static final String ASK = "SELECT number_for('notes', ?)";
     private static final String REASON = "gr\u00f6\u00dfer \"100%\"\r\nSet-Cookie: a=b";
 
@@ -172,7 +172,7 @@ final class VoidKeyIT {
                 .isEqualTo(Map.of("value", 1, "warning", message));
         for (HttpResponse<String> answer : List.of(text, json)) {
             Matcher header =
-                    Pattern.compile("%\"([ !#-~]*)\";sqlstate=\"01NV2\"")
+                    Pattern.compile("%\"([ !#-~]*)\";sqlstate=\"01NV3\"")
                             .matcher(answer.headers().firstValue("Nextval-Warning").orElse(""));
             assertThat(header.matches()).as("%s", answer.headers()).isTrue();
             assertThat(URLDecoder.decode(header.group(1), StandardCharsets.UTF_8))

@@ -1,7 +1,5 @@
 package io.nextval.server.raft;
 
-import io.nextval.server.state.Holdings;
-
 import static io.nextval.server.state.Requests.bounded;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 
+import io.nextval.server.state.Holdings;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -93,6 +92,18 @@ class EndWarningsTest {
     private static SequenceInfo info(
             String name, SequenceDefinition definition, long lastValue, long drawn) {
         return new SequenceInfo(
-                1, "shop", name, definition, lastValue, true, 0, null, 0, List.of(), drawn, drawn, Holdings.NONE);
+                1,
+                "shop",
+                name,
+                definition,
+                lastValue,
+                true,
+                0,
+                null,
+                0,
+                List.of(),
+                drawn,
+                drawn,
+                Holdings.NONE);
     }
 }

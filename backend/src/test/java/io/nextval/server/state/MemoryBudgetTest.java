@@ -1,7 +1,5 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.SetBudget;
-
 import static io.nextval.server.state.Requests.call;
 import static io.nextval.server.state.Requests.createSequence;
 import static io.nextval.server.state.Requests.dropSequence;
@@ -17,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetBudget;
 import io.nextval.server.state.MemoryUsage.Kind;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;

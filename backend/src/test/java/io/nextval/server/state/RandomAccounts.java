@@ -3,10 +3,9 @@ package io.nextval.server.state;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.Advance;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.RestoreAccounts;
 import io.nextval.server.command.SetQuota;
-
-import io.nextval.server.command.Command;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
@@ -48,11 +47,25 @@ final class RandomAccounts {
     }
 
     /** Commands that skip numbers, restore accounts or set quotas. */
-    static Command.Ticketed later(Ticket ticket, String schema, String name, SplittableRandom random) {
+    static Command.Ticketed later(
+            Ticket ticket, String schema, String name, SplittableRandom random) {
         return switch (random.nextInt(5)) {
-            case 0 -> new SetQuota(ticket, schema, name, random.nextLong(-1, 9), random.nextBoolean() ? null : (Long) random.nextLong(-1, 30));
+            case 0 ->
+                    new SetQuota(
+                            ticket,
+                            schema,
+                            name,
+                            random.nextLong(-1, 9),
+                            random.nextBoolean() ? null : (Long) random.nextLong(-1, 30));
             case 1, 2 -> new Advance(ticket, schema, name, random.nextInt(-40, 40), "moved");
-            default -> new RestoreAccounts(ticket, schema, name, new AccountBatch(random.nextInt(5) == 0, entries(random)).pack().get(0));
+            default ->
+                    new RestoreAccounts(
+                            ticket,
+                            schema,
+                            name,
+                            new AccountBatch(random.nextInt(5) == 0, entries(random))
+                                    .pack()
+                                    .get(0));
         };
     }
 
@@ -68,9 +81,42 @@ final class RandomAccounts {
                     switch (random.nextInt(7)) {
                         case 0 -> AccountEntry.margin(number, "restored");
                         case 1 -> AccountEntry.forgotten(number);
-                        case 2 -> new AccountEntry(AccountEntry.Kind.SKIPPED, number, last, step, 5, user, "", 5, user, "lost");
-                        case 3 -> new AccountEntry(AccountEntry.Kind.OPEN, number, number, 0, 9, user, key, 0, "", "");
-                        case 4 -> new AccountEntry(AccountEntry.Kind.VOID, number, number, 0, 9, "", "", 3, user, "no");
+                        case 2 ->
+                                new AccountEntry(
+                                        AccountEntry.Kind.SKIPPED,
+                                        number,
+                                        last,
+                                        step,
+                                        5,
+                                        user,
+                                        "",
+                                        5,
+                                        user,
+                                        "lost");
+                        case 3 ->
+                                new AccountEntry(
+                                        AccountEntry.Kind.OPEN,
+                                        number,
+                                        number,
+                                        0,
+                                        9,
+                                        user,
+                                        key,
+                                        0,
+                                        "",
+                                        "");
+                        case 4 ->
+                                new AccountEntry(
+                                        AccountEntry.Kind.VOID,
+                                        number,
+                                        number,
+                                        0,
+                                        9,
+                                        "",
+                                        "",
+                                        3,
+                                        user,
+                                        "no");
                         default -> AccountEntry.stored(number, key);
                     };
             entries.add(entry);

@@ -1,13 +1,12 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.SetBudget;
-
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.SetBudget;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.sql.DataType;
@@ -66,10 +65,13 @@ final class RandomHistory {
         for (int size = random.nextInt(12); size > 0; size--) {
             commands.add(command());
         }
-        return new Batch(timeMillis, stamped() ? random.nextLong(1, Batch.WALL_MILLIS_MAX) : 0, commands); }
+        return new Batch(
+                timeMillis, stamped() ? random.nextLong(1, Batch.WALL_MILLIS_MAX) : 0, commands);
+    }
 
-/** As after an upgrade: a history with budgets begins with entries of the older format. */
-private boolean stamped() { return budgeted && sent.size() > 150;
+    /** As after an upgrade: a history with budgets begins with entries of the older format. */
+    private boolean stamped() {
+        return budgeted && sent.size() > 150;
     }
 
     /** Learns what a client would learn. */
@@ -99,7 +101,11 @@ private boolean stamped() { return budgeted && sent.size() > 150;
         if (random.nextInt(10) == 0) {
             return numberFor();
         } else if (budgeted && random.nextInt(30) == 0) {
-            return new SetBudget(1, random.nextInt(12_000), 4_000 + random.nextInt(40_000), random.nextInt(24_000));
+            return new SetBudget(
+                    1,
+                    random.nextInt(12_000),
+                    4_000 + random.nextInt(40_000),
+                    random.nextInt(24_000));
         } else if (kind < 6) {
             UUID clientId = new UUID(0, random.nextInt(CLIENTS));
             return new Command.RegisterClient(random.nextInt(2), clientId);
@@ -152,7 +158,10 @@ private boolean stamped() { return budgeted && sent.size() > 150;
         String schema = random.nextInt(4) == 0 ? "app" : "public";
         if (catalog && random.nextBoolean()) {
             return random.nextBoolean() ? forCatalog(ticket) : forUsers(ticket);
-        } else if (stamped() && random.nextInt(5) == 0) { return RandomAccounts.later(ticket, schema, name, random); } else if (random.nextInt(8) == 0) { return RandomAccounts.told(ticket, schema, name, random);
+        } else if (stamped() && random.nextInt(5) == 0) {
+            return RandomAccounts.later(ticket, schema, name, random);
+        } else if (random.nextInt(8) == 0) {
+            return RandomAccounts.told(ticket, schema, name, random);
         } else if (kind < 50) {
             return new Command.CreateSequence(
                     ticket, schema, name, definition(), random.nextBoolean(), schemaId(schema));

@@ -74,8 +74,9 @@ final class AccountCallReader {
     private AccountCall call(Function function, String label, SqlCall call, int position)
             throws SqlException {
         List<SqlNode> operands = call.getOperandList();
-        boolean hasReason = function == Function.VOID || (function == Function.ADVANCE && operands.size() == 3);
-int given = operands.size() - 1 - (hasReason ? 1 : 0);
+        boolean hasReason =
+                function == Function.VOID || (function == Function.ADVANCE && operands.size() == 3);
+        int given = operands.size() - 1 - (hasReason ? 1 : 0);
         boolean right =
                 switch (function) {
                     case SETTLED -> given == 0;

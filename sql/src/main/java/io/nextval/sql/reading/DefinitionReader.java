@@ -1,10 +1,5 @@
 package io.nextval.sql.reading;
 
-import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AlterSequenceQuota;
-import java.util.HashMap;
-import java.util.Map;
-
 import io.nextval.sql.Errors;
 import io.nextval.sql.ExpressionText;
 import io.nextval.sql.Identifier;
@@ -13,9 +8,11 @@ import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlLimits;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
@@ -28,8 +25,10 @@ import io.nextval.sql.statement.UserReference;
 import io.nextval.sql.text.Token;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** Reads CREATE, ALTER, DROP and COMMENT, after their first word. */
@@ -135,12 +134,19 @@ final class DefinitionReader {
         if (tokens.accept("ADD", "KEYS")) {
             String packed = tokens.string();
             tokens.expectEnd();
-            return new AddKeys(name, packed); }
-if (tokens.accept("ADD", "ACCOUNTS")) { String packed = tokens.string(); tokens.expectEnd(); return new AddAccounts(name, packed); }
-if (tokens.accept("QUOTA")) {
-if (ifExists) { throw Errors.notSupported("IF EXISTS with QUOTA", position); }
-return quota(name);
-}
+            return new AddKeys(name, packed);
+        }
+        if (tokens.accept("ADD", "ACCOUNTS")) {
+            String packed = tokens.string();
+            tokens.expectEnd();
+            return new AddAccounts(name, packed);
+        }
+        if (tokens.accept("QUOTA")) {
+            if (ifExists) {
+                throw Errors.notSupported("IF EXISTS with QUOTA", position);
+            }
+            return quota(name);
+        }
         OptionsReader options = new OptionsReader(tokens, true);
         SequenceOptions said = options.read();
         return new AlterSequence(name, ifExists, said, options.restart());
@@ -152,7 +158,8 @@ return quota(name);
             int position = tokens.position();
             String what = tokens.expect("KEYS", "ACCOUNTS");
             if (limits.put(what, limit()) != null) {
-                throw Errors.error(SqlState.SYNTAX_ERROR, "conflicting or redundant options", "", position);
+                throw Errors.error(
+                        SqlState.SYNTAX_ERROR, "conflicting or redundant options", "", position);
             }
         } while (tokens.acceptSymbol(',') || !tokens.atEnd());
         return new AlterSequenceQuota(name, limits.get("KEYS"), limits.get("ACCOUNTS"));
@@ -167,9 +174,14 @@ return quota(name);
         int position = tokens.position();
         String number = tokens.number();
         if (number == null) {
-            throw tokens.unexpected("expected a count, DEFAULT or UNLIMITED", "DEFAULT", "UNLIMITED");
+            throw tokens.unexpected(
+                    "expected a count, DEFAULT or UNLIMITED", "DEFAULT", "UNLIMITED");
         } else if (number.startsWith("-")) {
-            throw Errors.error("22023", "a quota cannot be negative", "write a count, DEFAULT or UNLIMITED", position);
+            throw Errors.error(
+                    "22023",
+                    "a quota cannot be negative",
+                    "write a count, DEFAULT or UNLIMITED",
+                    position);
         }
         return Numbers.bigint(number, position);
     }

@@ -36,10 +36,12 @@ public record AccountCall(
 
         /** Forgets the accounts of all numbers up to this one. */
         FORGET("forget takes the name of a sequence and the last number to forget", "'name', 17"),
-/** Moves the sequence forward past a number, and never back; it need not keep accounts. */
-ADVANCE("advance takes the name of a sequence, a number and perhaps a reason", "'name', 1000");
+        /** Moves the sequence forward past a number, and never back; it need not keep accounts. */
+        ADVANCE(
+                "advance takes the name of a sequence, a number and perhaps a reason",
+                "'name', 1000");
 
-private final String rule;
+        private final String rule;
         private final String example;
 
         Function(String rule, String example) {

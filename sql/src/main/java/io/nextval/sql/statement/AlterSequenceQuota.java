@@ -1,6 +1,7 @@
 package io.nextval.sql.statement;
 
 import io.nextval.sql.QualifiedName;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param keys a count, {@link #DEFAULT} or {@link #UNLIMITED}; null if it was not said
  * @param accounts likewise
  */
-public record AlterSequenceQuota(QualifiedName name, @Nullable Long keys, @Nullable Long accounts) implements Statement {
+public record AlterSequenceQuota(QualifiedName name, @Nullable Long keys, @Nullable Long accounts)
+        implements Statement {
     public static final long DEFAULT = -1;
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     /** A limit as it is written in SQL. */
     public static String text(long limit) {
-        return limit == DEFAULT ? "DEFAULT" : limit == UNLIMITED ? "UNLIMITED" : Long.toString(limit);
+        return limit == DEFAULT
+                ? "DEFAULT"
+                : limit == UNLIMITED ? "UNLIMITED" : Long.toString(limit);
     }
 }

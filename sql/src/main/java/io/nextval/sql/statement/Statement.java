@@ -10,7 +10,8 @@ import io.nextval.sql.StatementText;
  */
 public sealed interface Statement
         permits AccountCall,
-                AddAccounts, AddHost,
+                AddAccounts,
+                AddHost,
                 AddKeys,
                 AlterSequence,
                 AlterSequenceOwner,
@@ -31,7 +32,8 @@ public sealed interface Statement
                 Select,
                 Session,
                 SetConfig,
-                AlterSequenceQuota, SetReplicas,
+                AlterSequenceQuota,
+                SetReplicas,
                 Show,
                 ShowKeys,
                 ShowVariable,

@@ -84,8 +84,11 @@ public final class CatalogRows {
                         .map(s -> SequenceColumns.row(s, run, columns, width))
                         .iterator();
             }
-            case SEQUENCE_USAGE -> snapshot.sequences().stream().map(s -> UsageRows.of(s, mayRead(s, run))).iterator();
-case NODES -> snapshot.nodes().stream().map(n -> node(n, snapshot)).iterator();
+            case SEQUENCE_USAGE ->
+                    snapshot.sequences().stream()
+                            .map(s -> UsageRows.of(s, mayRead(s, run)))
+                            .iterator();
+            case NODES -> snapshot.nodes().stream().map(n -> node(n, snapshot)).iterator();
             case GROUPS -> snapshot.groups().stream().map(g -> group(g, snapshot)).iterator();
             case SETTINGS -> snapshot.settings().stream().map(s -> setting(s, session)).iterator();
             case EVENTS -> snapshot.events().stream().map(FigureRows::event).iterator();

@@ -106,7 +106,11 @@ public enum CatalogView {
             "sequence_schema text, sequence_name text, number int8, state text, key text,"
                     + " drawn_by text, drawn_at timestamptz, ended_by text, ended_at timestamptz,"
                     + " reason text, last_number int8, count int8"),
-SEQUENCE_USAGE("nextval", Fill.SEQUENCES, "schema text, name text, keys int8, keys_quota text, accounts int8, accounts_quota text," + " forgotten_up_to int8"),
+    SEQUENCE_USAGE(
+            "nextval",
+            Fill.SEQUENCES,
+            "schema text, name text, keys int8, keys_quota text, accounts int8, accounts_quota text,"
+                    + " forgotten_up_to int8"),
     GRANTS(
             "nextval",
             Fill.ALL,

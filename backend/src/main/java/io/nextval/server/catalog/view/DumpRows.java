@@ -1,8 +1,5 @@
 package io.nextval.server.catalog.view;
 
-import io.nextval.server.state.Quota;
-import io.nextval.sql.statement.AlterSequenceQuota;
-
 import io.nextval.server.catalog.run.CatalogState;
 import io.nextval.server.catalog.run.Execution;
 import io.nextval.server.catalog.run.SequenceRow;
@@ -10,6 +7,7 @@ import io.nextval.server.catalog.value.QueryException;
 import io.nextval.server.catalog.value.SqlStates;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.state.Grant;
+import io.nextval.server.state.Quota;
 import io.nextval.server.state.SchemaInfo;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.UserInfo;
@@ -18,6 +16,7 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.StatementText;
 import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
@@ -132,8 +131,10 @@ public final class DumpRows {
         }
         grant(more, target, grants);
         Quota quota = info.holdings().quota();
-if (!quota.equals(Quota.DEFAULTS)) { more.add(new AlterSequenceQuota(name, quota.keys(), quota.accounts())); }
-if (info.comment() != null) {
+        if (!quota.equals(Quota.DEFAULTS)) {
+            more.add(new AlterSequenceQuota(name, quota.keys(), quota.accounts()));
+        }
+        if (info.comment() != null) {
             more.add(new CommentOnSequence(name, info.comment()));
         }
         return row(

@@ -1,7 +1,5 @@
 package io.nextval.server.catalog.view;
 
-import java.util.Objects;
-
 import io.nextval.server.catalog.run.Actor;
 import io.nextval.server.catalog.run.Execution;
 import io.nextval.server.catalog.run.NumberChoice;
@@ -19,6 +17,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The rows of {@code nextval.numbers}, one at a time: there may be many millions. Those of
@@ -32,7 +31,7 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
     private final Iterator<SequenceAccounts> sequences;
     private final Map<Long, String> users = new HashMap<>();
     private @Nullable SequenceInfo sequence;
-private @Nullable AccountList list;
+    private @Nullable AccountList list;
     private Iterator<Account> accounts = Collections.emptyIterator();
     private long left;
 
@@ -62,7 +61,7 @@ private @Nullable AccountList list;
             AccountList all = next.accounts();
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
             sequence = next.sequence();
-list = all;
+            list = all;
             accounts =
                     all.between(choice.least(), choice.greatest(), choice.openOnly(), latestFirst);
             left = choice.byTime() && !all.inTimeOrder() ? Long.MAX_VALUE : choice.most();
@@ -86,13 +85,22 @@ list = all;
             time(account.drawnMillis()),
             ended ? user(account.ender()) : null,
             time(account.endedMillis()),
-            account.reason(), account.last(), account.count() }; }
+            account.reason(),
+            account.last(),
+            account.count()
+        };
+    }
 
-private static @Nullable Instant time(long millis) { return millis == 0 ? null : Instant.ofEpochMilli(millis); }
+    private static @Nullable Instant time(long millis) {
+        return millis == 0 ? null : Instant.ofEpochMilli(millis);
+    }
 
     /** The user's name, null if nobody had logged in. */
-    private @Nullable String user(long id) { if (id < 0) { return Objects.requireNonNull(list).restoredUser(id); }
-return id == Actor.NOBODY
+    private @Nullable String user(long id) {
+        if (id < 0) {
+            return Objects.requireNonNull(list).restoredUser(id);
+        }
+        return id == Actor.NOBODY
                 ? null
                 : users.computeIfAbsent(
                         id, user -> run.snapshot().catalog().userName(user, run.session()));

@@ -1,9 +1,12 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.state.accounts.Grid;
 import io.nextval.sql.Parser;
+import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 
@@ -25,8 +28,8 @@ import java.util.Set;
  * the script makes everything before it is named, also what others made while it was written.
  *
  * <p>The script sets no sequence. CREATE SEQUENCE says where it goes on, and fails if there is one
- * already; one that is at its end is brought there by drawing its last value. So no load takes a
- * sequence backwards, whatever is there.
+ * already; one that is at its end is brought there by drawing or skipping its last value. So no
+ * load takes a sequence backwards, whatever is there.
  */
 public final class ClusterDump {
     private static final int NAMES_SHOWN_MAX = 5;
@@ -34,7 +37,9 @@ public final class ClusterDump {
     private final Connection cluster;
     private final DumpPages pages;
     private final long margin;
-    private final Writer out;
+    private final ChecksumWriter out;
+    private final List<AccountPages.Source> withAccounts = new ArrayList<>();
+    private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Set<String> users = new HashSet<>();
     private final Set<String> schemas = new HashSet<>();
     private final List<String> cut = new ArrayList<>();
@@ -45,7 +50,7 @@ public final class ClusterDump {
         this.cluster = cluster;
         this.pages = new DumpPages(cluster);
         this.margin = margin;
-        this.out = out;
+        this.out = new ChecksumWriter(out);
     }
 
     /**
@@ -63,7 +68,6 @@ public final class ClusterDump {
     }
 
     private void write() throws SQLException, IOException {
-        Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         List<DumpPages.Sequence> page = pages.sequences("", "");
         List<DumpPages.Item> newSchemas = unwritten("schema", schemas);
         List<DumpPages.Item> newUsers = unwritten("user", users);
@@ -73,7 +77,9 @@ public final class ClusterDump {
                         + begun
                         + "; sequences begin "
                         + margin
-                        + " steps further on\n"
+                        + " steps further on"
+                        + DumpMarks.CHECKED
+                        + "\n"
                         + "-- Into an empty cluster: nextval sql -q -f FILE\n"
                         + "-- Into one in use:       nextval import --from FILE\n");
         writeAll(newUsers);
@@ -91,6 +97,15 @@ public final class ClusterDump {
         // Behind the sequences: a key whose number is beyond what was written of its sequence is
         // left out when it is loaded.
         KeyPages.read(cluster, keys -> out.write(keys.toSql() + ";\n"));
+        // After the keys, so that every key in the dump has its account there.
+        AccountPages accounts = new AccountPages(cluster);
+        for (AccountPages.Source source : withAccounts) {
+            accounts.read(
+                    source,
+                    reason(),
+                    packed -> out.write(new AddAccounts(source.name(), packed).toSql() + ";\n"));
+        }
+        String checksum = out.checksum();
         out.write(
                 DumpMarks.LAST
                         + counted(users.size(), "user")
@@ -98,7 +113,13 @@ public final class ClusterDump {
                         + counted(schemas.size(), "schema")
                         + ", "
                         + counted(sequences, "sequence")
+                        + DumpMarks.CHECKSUM
+                        + checksum
                         + "\n");
+    }
+
+    private String reason() {
+        return "margin of a restore from the dump of " + begun;
     }
 
     private static String counted(long count, String what) {
@@ -133,7 +154,33 @@ public final class ClusterDump {
         out.write(";\n");
         if (position.ended()) {
             String name = create.name().toSql().replace("'", "''");
-            out.write("SELECT nextval('" + name + "');\n");
+            out.write(
+                    definition.accounts()
+                            ? "SELECT advance('"
+                                    + name
+                                    + "', "
+                                    + position.value()
+                                    + ", '"
+                                    + reason()
+                                    + "');\n"
+                            : "SELECT nextval('" + name + "');\n");
+        }
+        if (definition.accounts()) {
+            Position now = Position.of(definition, sequence.lastValue(), sequence.called(), 0);
+            long step = definition.increment();
+            Long last =
+                    position.ended()
+                            ? (Long) position.value()
+                            : new Grid(position.value(), -Long.signum(step))
+                                    .after(position.value());
+            if (last != null) {
+                withAccounts.add(
+                        new AccountPages.Source(
+                                new QualifiedName(sequence.schema(), sequence.item().name()),
+                                step,
+                                now.ended() ? null : (Long) now.value(),
+                                last));
+            }
         }
         out.write(sequence.item().more());
         out.write(startAt(create, definition.start()).toSql());

@@ -41,7 +41,7 @@ final class DumpPages {
      */
     record Sequence(String schema, Item item, long lastValue, boolean called) {}
 
-    private interface RowReader<T> {
+    interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
@@ -78,11 +78,12 @@ final class DumpPages {
         return new Item(row.getString(2), row.getString(3), row.getString(4));
     }
 
-    private <T> List<T> page(String sql, RowReader<T> reader, String... after) throws SQLException {
+    /** The rows of a query whose last parameter is a LIMIT. */
+    <T> List<T> page(String sql, RowReader<T> reader, Object... after) throws SQLException {
         while (true) {
             try (PreparedStatement query = cluster.prepareStatement(sql)) {
                 for (int i = 0; i < after.length; i++) {
-                    query.setString(i + 1, after[i]);
+                    query.setObject(i + 1, after[i]);
                 }
                 query.setInt(after.length + 1, rowsMax);
                 List<T> page = new ArrayList<>();

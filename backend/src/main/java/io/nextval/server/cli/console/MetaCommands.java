@@ -205,7 +205,7 @@ final class MetaCommands {
         depth++;
         try (BufferedReader reader = TextFile.open(Path.of(file), session.encoding())) {
             ScriptRun run = new ScriptRun(session, this);
-            run.run(reader, file);
+            run.runChecked(reader, file);
             return run.failed() == 0;
         } finally {
             depth--;

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.dump.Dialect;
 
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,22 @@ public final class ScriptRun {
 
     public long failed() {
         return failed;
+    }
+
+    /** Like {@link #run}, but a dump of Nextval is checked to its end before any of it runs. */
+    public boolean runChecked(BufferedReader text, @Nullable String name) throws IOException {
+        try (BufferedReader dump = DumpMarks.spooled(text, name == null ? "The input" : name)) {
+            if (dump == null) {
+                return run(text, name);
+            }
+            boolean more = run(dump, name);
+            if (failed == 0) {
+                session.output()
+                        .printError(
+                                "NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+            }
+            return more;
+        }
     }
 
     /**

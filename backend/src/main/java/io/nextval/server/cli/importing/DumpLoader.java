@@ -1,26 +1,35 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.console.StatementReader;
+import io.nextval.server.config.TextFile;
 import io.nextval.sql.Parser;
+import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.CreateUser;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -29,7 +38,8 @@ import java.util.function.Supplier;
 /**
  * Loads what {@code nextval dump} wrote into a cluster that may be in use. What is missing is made
  * as the dump says. A sequence that is there is moved on if it is behind, and keeps its options,
- * owner, privileges and comment. Users and schemas that are there stay as they are.
+ * owner, privileges and comment; if its keys or accounts conflict with the dump's, it is not
+ * touched. Users and schemas that are there stay as they are.
  *
  * <p>Sequences are brought side by side, each by one connection, since a cluster does many things
  * at once in little more time than one. What is no sequence waits for all that came before it.
@@ -49,8 +59,10 @@ public final class DumpLoader implements AutoCloseable {
     private final List<Outcome> outcomes = new ArrayList<>();
     private @Nullable DumpedSequence sequence;
 
-    /** Whether the sequences are all there, so that their keys follow. */
-    private boolean addsKeys;
+    private final Map<QualifiedName, Outcome> imported = new ConcurrentHashMap<>();
+
+    /** Why sequences that are here must be left alone. */
+    private Map<QualifiedName, String> refusals = Map.of();
 
     private volatile boolean lost;
 
@@ -76,14 +88,23 @@ public final class DumpLoader implements AutoCloseable {
      * @param options the margin is added to that of the dump; the cache is not used
      */
     public static List<Outcome> load(
-            BufferedReader dump,
+            Path dump,
+            @Nullable Charset encoding,
             List<String> schemas,
             ReadOptions reading,
             Supplier<Connection> cluster,
             ImportOptions options)
             throws IOException, SQLException {
         try (DumpLoader loader = new DumpLoader(cluster, schemas, reading, options)) {
-            loader.read(dump);
+            Records records = new DumpRecords(dump, encoding);
+            Connection first = loader.connections.get(0);
+            loader.refusals = RecordCheck.refusals(records, first, loader::isWanted);
+            try (BufferedReader text = TextFile.open(dump, encoding)) {
+                loader.read(text);
+            }
+            if (!options.dryRun() && !loader.lost) {
+                loader.outcomes.addAll(RecordCopy.copy(records, first, loader.imported));
+            }
             return loader.outcomes;
         }
     }
@@ -92,18 +113,30 @@ public final class DumpLoader implements AutoCloseable {
         StatementReader statements = new StatementReader(dump);
         for (String sql = statements.next(); sql != null; sql = statements.next()) {
             try {
-                take(Parser.parse(sql), sql);
+                take(parse(sql, statements), sql);
             } catch (SqlException e) {
-                throw new IOException(
-                        "the statement that ends in line "
-                                + statements.lines()
-                                + " can not be read: "
-                                + e.getMessage(),
-                        e);
+                throw unreadable(statements, e);
             }
         }
         bringSequence();
         settle(0);
+    }
+
+    static Statement parse(String sql, StatementReader statements) throws IOException {
+        try {
+            return Parser.parse(sql);
+        } catch (SqlException e) {
+            throw unreadable(statements, e);
+        }
+    }
+
+    private static IOException unreadable(StatementReader statements, SqlException e) {
+        return new IOException(
+                "the statement that ends in line "
+                        + statements.lines()
+                        + " can not be read: "
+                        + e.getMessage(),
+                e);
     }
 
     /** The statements about a sequence follow the one that makes it. */
@@ -123,19 +156,10 @@ public final class DumpLoader implements AutoCloseable {
             if (isWanted(name)) {
                 run("privileges on schema " + name, name, sql);
             }
-        } else if (statement instanceof AddKeys keys) {
+        } else if (statement instanceof GrantMonitor) {
+            run("members of " + GrantMonitor.ROLE, GrantMonitor.ROLE, sql);
+        } else if (statement instanceof AddKeys || statement instanceof AddAccounts) {
             bringSequence();
-            if (!addsKeys) {
-                settle(0);
-                addsKeys = true;
-            }
-            String schema = keys.name().schema();
-            if (isWanted(schema == null ? "public" : schema)
-                    && reading.wanted().test(keys.name().name())
-                    && !options.dryRun()) {
-                settle(UNDER_WAY_MAX);
-                underWay.add(CompletableFuture.supplyAsync(() -> add(keys, sql), threads));
-            }
         } else if (sequence != null) {
             sequence.add(statement, sql);
         }
@@ -145,10 +169,15 @@ public final class DumpLoader implements AutoCloseable {
         return schemas.isEmpty() || schemas.contains(schema);
     }
 
+    private boolean isWanted(QualifiedName name) {
+        return isWanted(Objects.requireNonNullElse(name.schema(), "public"))
+                && reading.wanted().test(name.name());
+    }
+
     private void bringSequence() {
         DumpedSequence next = sequence;
         sequence = null;
-        if (next == null || !isWanted(next.schema()) || !reading.wanted().test(next.name())) {
+        if (next == null || !isWanted(next.qualifiedName())) {
             return;
         }
         settle(UNDER_WAY_MAX);
@@ -160,27 +189,17 @@ public final class DumpLoader implements AutoCloseable {
         if (lost) {
             return next.outcome(options.margin(), Outcome.Kind.NOT_TRIED, "");
         }
+        String refusal = refusals.get(next.qualifiedName());
+        if (refusal != null) {
+            return next.outcome(options.margin(), Outcome.Kind.FAILED, refusal);
+        }
         Connection cluster = idle.remove();
         try {
-            return next.bring(cluster, options);
+            Outcome outcome = next.bring(cluster, options);
+            imported.put(next.qualifiedName(), outcome);
+            return outcome;
         } catch (SQLException e) {
             return next.outcome(options.margin(), Outcome.Kind.FAILED, reason(e));
-        } finally {
-            idle.add(cluster);
-        }
-    }
-
-    /** Only a failure is told. */
-    private @Nullable Outcome add(AddKeys keys, String sql) {
-        if (lost) {
-            return null;
-        }
-        Connection cluster = idle.remove();
-        try (java.sql.Statement statement = cluster.createStatement()) {
-            statement.execute(sql);
-            return null;
-        } catch (SQLException e) {
-            return failed("keys of sequence " + keys.name().toSql(), keys.name().name(), e);
         } finally {
             idle.add(cluster);
         }

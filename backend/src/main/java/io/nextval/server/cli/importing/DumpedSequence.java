@@ -1,8 +1,10 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Position;
+import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
@@ -43,9 +45,9 @@ final class DumpedSequence {
         return create.name().name();
     }
 
-    /** Takes a statement about it. To draw from it says that it is at its end. */
+    /** Takes a statement about it. To draw from it or advance it says that it is at its end. */
     void add(Statement statement, String sql) {
-        if (statement instanceof Select) {
+        if (statement instanceof Select || statement instanceof AccountCall) {
             ended = true;
             return;
         }
@@ -139,7 +141,7 @@ final class DumpedSequence {
                 BigInteger.valueOf(position.value())
                         .add(BigInteger.valueOf(definition.increment()));
         if (place != null && place.isBehind(past)) {
-            target.skip(name(), place.drawsTo(past).longValueExact());
+            target.skip(name(), place, past);
         }
     }
 
@@ -161,5 +163,9 @@ final class DumpedSequence {
         try (java.sql.Statement statement = cluster.createStatement()) {
             statement.execute(sql);
         }
+    }
+
+    QualifiedName qualifiedName() {
+        return new QualifiedName(schema(), name());
     }
 }

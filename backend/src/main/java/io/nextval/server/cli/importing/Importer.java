@@ -1,6 +1,8 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.dump.Dump;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -30,9 +32,25 @@ public final class Importer {
 
     private final TargetCluster cluster;
     private final ImportOptions options;
+    private final Map<String, SequenceDefinition> originals;
+    private final Map<QualifiedName, String> refusals;
     private boolean lost;
 
     Importer(TargetCluster cluster, ImportOptions options) {
+        this(cluster, options, Map.of(), Map.of());
+    }
+
+    /**
+     * @param originals all options of a Nextval source's sequences, by {@link Finding#source}
+     * @param refusals why sequences that are here must be left alone
+     */
+    Importer(
+            TargetCluster cluster,
+            ImportOptions options,
+            Map<String, SequenceDefinition> originals,
+            Map<QualifiedName, String> refusals) {
+        this.originals = originals;
+        this.refusals = refusals;
         this.cluster = cluster;
         this.options = options;
     }
@@ -54,11 +72,9 @@ public final class Importer {
             throws SQLException {
         Source from = Source.of(source);
         List<Finding> findings = from.read(schemas, reading);
-        List<Outcome> outcomes = write(findings, new TargetCluster(target), options);
-        if (from.isNextval() && !options.dryRun()) {
-            KeyCopy.copy(source, target, outcomes);
-        }
-        return outcomes;
+        return from.isNextval()
+                ? ClusterImport.run(source, findings, target, options)
+                : write(findings, new TargetCluster(target), options);
     }
 
     /**
@@ -80,12 +96,16 @@ public final class Importer {
     /** Writes what was found; an error is an outcome. */
     static List<Outcome> write(
             List<Finding> findings, TargetCluster cluster, ImportOptions options) {
+        return write(findings, new Importer(cluster, options));
+    }
+
+    static List<Outcome> write(List<Finding> findings, Importer importer) {
         Map<String, List<String>> sources = new HashMap<>();
         for (Finding finding : findings) {
             sources.computeIfAbsent(finding.name(), name -> new ArrayList<>())
                     .add(finding.source());
         }
-        Importer importer = new Importer(cluster, options);
+
         List<Outcome> outcomes = new ArrayList<>();
         for (Finding finding : findings) {
             List<String> same = sources.getOrDefault(finding.name(), List.of());
@@ -132,7 +152,10 @@ public final class Importer {
     private Outcome bring(SourceSequence sequence) throws SQLException {
         BigInteger target = sequence.target(options.margin());
         Place place = cluster.place(sequence.name());
-        if (place == null) {
+        String refusal = refusals.get(new QualifiedName(cluster.schema(), sequence.name()));
+        if (refusal != null) {
+            return Outcome.failed(sequence, place, refusal);
+        } else if (place == null) {
             String problem = problem(sequence, target);
             if (!problem.isEmpty()) {
                 return Outcome.failed(sequence, null, problem);
@@ -142,7 +165,7 @@ public final class Importer {
                         sequence, null, target, Outcome.Kind.WOULD_CREATE, sequence.note());
             }
             try {
-                cluster.create(sequence, target, options.cache());
+                cluster.create(sequence, target, options.cache(), originals.get(sequence.source()));
                 keepStart(sequence, target);
                 return Outcome.of(sequence, null, target, Outcome.Kind.CREATED, sequence.note());
             } catch (SQLException e) {
@@ -183,7 +206,7 @@ public final class Importer {
         }
         Place after = before;
         while (after.isBehind(target)) {
-            cluster.skip(sequence.name(), after.drawsTo(target).longValueExact());
+            cluster.skip(sequence.name(), after, target);
             if (after.cached()) {
                 endBlocks(sequence.name(), after.cache());
             }

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.sql.QualifiedName;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
@@ -116,5 +118,14 @@ final class NextvalCatalog implements SourceCatalog {
             return new Unreadable(source, row.name, SourceReader.reason(e));
         }
         return found.get(0);
+    }
+
+    /** The qualified name of a sequence that {@link #read} has found. */
+    static QualifiedName nameOf(SourceSequence sequence) {
+        String source = sequence.source();
+        return new QualifiedName(
+                source.substring(
+                        source.indexOf(' ') + 1, source.length() - sequence.name().length() - 1),
+                sequence.name());
     }
 }

@@ -1,5 +1,10 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.sql.Interval;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
@@ -82,9 +87,15 @@ final class TargetCluster {
      * Makes a sequence as it is there, beginning at a value. Bounds that 64 bits do not hold are
      * those of 64 bits.
      *
-     * @param cache of how many values drivers may reserve blocks; 1 for none
+     * @param cache of how many values drivers may reserve blocks; 1 for none, 0 if not said
+     * @param original all options that it has in a Nextval cluster; null for another source
      */
-    void create(SourceSequence sequence, BigInteger start, int cache) throws SQLException {
+    void create(
+            SourceSequence sequence,
+            BigInteger start,
+            int cache,
+            @Nullable SequenceDefinition original)
+            throws SQLException {
         execute(
                 "CREATE SEQUENCE "
                         + quoted(sequence.name())
@@ -99,7 +110,24 @@ final class TargetCluster {
                         + " START WITH "
                         + start
                         + (sequence.cycle() ? " CYCLE" : "")
-                        + (cache > 1 ? " CACHE " + cache : ""));
+                        + moreOptions(cache, original));
+    }
+
+    private static String moreOptions(int cache, @Nullable SequenceDefinition original) {
+        if (original == null) {
+            return cache > 1 ? " CACHE " + cache : "";
+        }
+        String caching =
+                cache == 0 || original.accounts()
+                        ? " CACHE "
+                                + original.cache()
+                                + (original.ordered() ? " ORDER" : " NOORDER")
+                        : " CACHE " + cache;
+        return caching
+                + (original.keepKeysSeconds() == SequenceDefinition.KEEP_KEYS_SECONDS
+                        ? ""
+                        : " KEEP KEYS '" + Interval.text(original.keepKeysSeconds()) + "'")
+                + (original.accounts() ? " WITH ACCOUNTS" : "");
     }
 
     /**
@@ -110,8 +138,31 @@ final class TargetCluster {
         execute("ALTER SEQUENCE " + quoted(name) + " START WITH " + start.max(LEAST).min(GREATEST));
     }
 
-    /** Draws so many values in one step, all or none, and hands them to nobody. */
-    void skip(String name, long count) throws SQLException {
+    /**
+     * Passes the values before a target in one step, all or none. Accounts record them as one
+     * skipped range; without accounts they are drawn, which every version and USAGE alone allow.
+     */
+    void skip(String name, Place from, BigInteger target) throws SQLException {
+        SequenceDefinition definition = Definitions.of(connection, new QualifiedName(schema, name));
+        BigInteger count = from.drawsTo(target);
+        if (definition == null || !definition.accounts()) {
+            draw(name, count.longValueExact());
+            return;
+        }
+        BigInteger last =
+                from.next()
+                        .add(
+                                count.subtract(BigInteger.ONE)
+                                        .multiply(BigInteger.valueOf(from.increment())));
+        try (PreparedStatement statement =
+                connection.prepareStatement("SELECT advance(?, ?, 'margin of an import')")) {
+            statement.setString(1, quoted(name));
+            statement.setLong(2, last.longValueExact());
+            statement.executeQuery().close();
+        }
+    }
+
+    private void draw(String name, long count) throws SQLException {
         try (PreparedStatement statement =
                 connection.prepareStatement("SELECT nextval(?) FROM generate_series(1, ?)")) {
             statement.setString(1, quoted(name));
@@ -125,7 +176,7 @@ final class TargetCluster {
         execute("ALTER SEQUENCE " + quoted(name) + " CACHE " + cache);
     }
 
-    private void execute(String sql) throws SQLException {
+    void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }

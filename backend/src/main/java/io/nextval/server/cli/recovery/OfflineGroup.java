@@ -1,12 +1,11 @@
 package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.Position;
-import io.nextval.server.state.SequenceName;
-
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Ticket;
 
@@ -43,12 +42,13 @@ final class OfflineGroup {
 
     Answer apply(Command command) {
         long wallMillis = Batch.stamp(System.currentTimeMillis());
-return state.apply(new Batch(state.logTimeMillis(), wallMillis, List.of(command))).get(0); }
+        return state.apply(new Batch(state.logTimeMillis(), wallMillis, List.of(command))).get(0);
+    }
 
-/** Moves a sequence forward with its keys; its accounts get the skipped range, dated now. */
-Answer moveOn(SequenceName name, Position to, String reason) {
-apply(new Command.Barrier(0, 0));
-return state.moveOn(name, to.value(), to.ended(), reason);
+    /** Moves a sequence forward with its keys; its accounts get the skipped range, dated now. */
+    Answer moveOn(SequenceName name, Position to, String reason) {
+        apply(new Command.Barrier(0, 0));
+        return state.moveOn(name, to.value(), to.ended(), reason);
     }
 
     /** For the next command; the answers to all before it are not needed any more. */

@@ -136,8 +136,7 @@ public final class Recovery {
         for (SequenceInfo now : group.state().sequenceInfos()) {
             Move move = Move.of(now, replay.furthest(now), margin);
             // Not by setval, which would forget the numbers of its keys.
-            Answer answer =
-                    group.moveOn(now.fullName(), move.to(), "margin of nextval recover");
+            Answer answer = group.moveOn(now.fullName(), move.to(), "margin of nextval recover");
             if (!(answer instanceof Answer.Granted)) {
                 throw new IllegalStateException(move.name() + " can not be moved on: " + answer);
             }

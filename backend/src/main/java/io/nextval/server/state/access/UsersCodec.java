@@ -15,7 +15,7 @@ import java.util.Set;
 public final class UsersCodec {
     private UsersCodec() {}
 
-    public static void write(ByteWriter out, Users users) {
+    public static void write(ByteWriter out, int version, Users users) {
         out.writeUnsigned(users.lastId());
         out.writeUnsigned(users.list().size());
         for (UserInfo user : users.list()) {
@@ -27,10 +27,13 @@ public final class UsersCodec {
             if (verifier != null) {
                 out.writeText(verifier);
             }
+            if (version >= SnapshotFormat.WITH_BUDGET) {
+                out.writeBoolean(user.monitor());
+            }
         }
     }
 
-    public static void read(ByteReader in, Users users) {
+    public static void read(ByteReader in, int version, Users users) {
         users.setLastId(in.readUpTo(Privileges.USER_ID_MAX, "last user id"));
         int count = in.readCount(StateLimits.USERS_MAX, 4, "user count");
         Set<Long> ids = new HashSet<>();
@@ -49,7 +52,8 @@ public final class UsersCodec {
             in.require(
                     id != 0 && ids.add(id) && !Users.reserved(name),
                     "user \"" + name + "\" is not one that can be created,");
-            users.put(new UserInfo(id, name, superuser, verifier));
+            boolean monitor = version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("monitor");
+            users.put(new UserInfo(id, name, superuser, verifier, monitor));
             before = name;
         }
         users.publish();

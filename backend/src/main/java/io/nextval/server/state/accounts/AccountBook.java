@@ -31,7 +31,7 @@ public final class AccountBook {
     private long bytes;
     private long open;
     private long user;
-private long wallMillis;
+    private long wallMillis;
     private boolean budgeted;
     private long unpackedBytesMax = UNPACKED_BYTES_MIN;
     private long grownBytes;
@@ -52,12 +52,18 @@ private long wallMillis;
         }
     }
 
-    public long user() { return user; }
+    public long user() {
+        return user;
+    }
 
-/** The wall-clock time of the entry that is applied; 0 if it has none. */
-public void at(long millis) { wallMillis = millis; }
+    /** The wall-clock time of the entry that is applied; 0 if it has none. */
+    public void at(long millis) {
+        wallMillis = millis;
+    }
 
-public long wallMillis() { return wallMillis; }
+    public long wallMillis() {
+        return wallMillis;
+    }
 
     /** What all accounts count together, see {@link StateLimits#ACCOUNT_BYTES_PER_GROUP_MAX}. */
     public long bytes() {

@@ -18,7 +18,9 @@ final class AccountBytes {
     private AccountBytes() {}
 
     static int of(Account account) {
-        return (account.span() == null ? EACH : 2 * EACH) + of(account.key()) + of(account.reason());
+        return (account.span() == null ? EACH : 2 * EACH)
+                + of(account.key())
+                + of(account.reason());
     }
 
     static int of(@Nullable String text) {

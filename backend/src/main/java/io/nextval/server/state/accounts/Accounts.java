@@ -1,11 +1,5 @@
 package io.nextval.server.state.accounts;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-
 import io.nextval.server.state.Account;
 import io.nextval.server.state.AccountList;
 import io.nextval.server.state.BrokenStateException;
@@ -13,8 +7,13 @@ import io.nextval.server.state.HeapBytes;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The accounts of one sequence, in the order in which its numbers were drawn. The applying thread
@@ -22,7 +21,8 @@ import java.util.Iterator;
  *
  * <p>A sequence that keeps accounts never goes back, so the order of the draws is that of the
  * numbers, upwards or downwards. So the numbers are found by halves, and once all up to a number
- * have ended, no draw opens one before it: {@link #settled} only moves on. Only a restore adds accounts in between.
+ * have ended, no draw opens one before it: {@link #settled} only moves on. Only a restore adds
+ * accounts in between.
  */
 public final class Accounts implements AccountList {
     /** What came of the wish to settle a number or to make it void. */
@@ -38,9 +38,9 @@ public final class Accounts implements AccountList {
     }
 
     /** How many names of users the restored accounts of one sequence may have. */
-public static final int RESTORED_USERS_MAX = 100_000;
+    public static final int RESTORED_USERS_MAX = 100_000;
 
-private final boolean downwards;
+    private final boolean downwards;
     private @Nullable AccountPage[] pages = {};
     private int pageCount;
 
@@ -53,15 +53,15 @@ private final boolean downwards;
     /** The last number whose account was forgotten, null if none was. */
     private @Nullable Long forgotten;
 
-/** Never changed in place; the id of a name is minus one minus its index. */
-private List<String> restoredUsers = List.of();
+    /** Never changed in place; the id of a name is minus one minus its index. */
+    private List<String> restoredUsers = List.of();
 
-private long count;
-private long bytes;
-private long open;
+    private long count;
+    private long bytes;
+    private long open;
 
-/** The latest time of a draw while {@link #inTimeOrder} holds, else -1. Not replicated. */
-private long latestMillis;
+    /** The latest time of a draw while {@link #inTimeOrder} holds, else -1. Not replicated. */
+    private long latestMillis;
 
     /**
      * @param downwards whether the numbers fall
@@ -77,11 +77,11 @@ private long latestMillis;
         copy.pageCount = pageCount;
         copy.firstOpen = firstOpen;
         copy.forgotten = forgotten;
-copy.restoredUsers = restoredUsers;
-copy.count = count;
-copy.bytes = bytes;
-copy.open = open;
-copy.latestMillis = latestMillis;
+        copy.restoredUsers = restoredUsers;
+        copy.count = count;
+        copy.bytes = bytes;
+        copy.open = open;
+        copy.latestMillis = latestMillis;
         return copy;
     }
 
@@ -91,39 +91,48 @@ copy.latestMillis = latestMillis;
     }
 
     @Override
-public boolean inTimeOrder() { return latestMillis >= 0; }
+    public boolean inTimeOrder() {
+        return latestMillis >= 0;
+    }
 
-private void noteTime(long drawnMillis) {
-latestMillis = latestMillis < 0 || drawnMillis < Math.max(1, latestMillis) ? -1 : drawnMillis;
-}
+    private void noteTime(long drawnMillis) {
+        latestMillis =
+                latestMillis < 0 || drawnMillis < Math.max(1, latestMillis) ? -1 : drawnMillis;
+    }
 
-@Override
-public String restoredUser(long id) { return restoredUsers.get((int) (-1 - id)); }
+    @Override
+    public String restoredUser(long id) {
+        return restoredUsers.get((int) (-1 - id));
+    }
 
-public List<String> restoredUsers() { return restoredUsers; }
+    public List<String> restoredUsers() {
+        return restoredUsers;
+    }
 
-/** Gives these names the next ids. */
-public void addRestoredUsers(Collection<String> names, AccountBook book) {
-if (!names.isEmpty()) {
-restoredUsers = Stream.concat(restoredUsers.stream(), names.stream()).toList();
-took(0, names.stream().mapToLong(HeapBytes::text).sum(), 0, book);
-}
-}
+    /** Gives these names the next ids. */
+    public void addRestoredUsers(Collection<String> names, AccountBook book) {
+        if (!names.isEmpty()) {
+            restoredUsers = Stream.concat(restoredUsers.stream(), names.stream()).toList();
+            took(0, names.stream().mapToLong(HeapBytes::text).sum(), 0, book);
+        }
+    }
 
-private void took(long accounts, long moreBytes, long opened, AccountBook book) {
-count += accounts;
-bytes += moreBytes;
-open += opened;
-book.take(moreBytes);
-book.opened(opened);
-}
+    private void took(long accounts, long moreBytes, long opened, AccountBook book) {
+        count += accounts;
+        bytes += moreBytes;
+        open += opened;
+        book.take(moreBytes);
+        book.opened(opened);
+    }
 
-/** Whether the number lies between the first and the last account, both included. */
-public boolean spans(long number) {
-return pageCount > 0 && !before(number, page(0).first()) && !before(page(pageCount - 1).last(), number);
-}
+    /** Whether the number lies between the first and the last account, both included. */
+    public boolean spans(long number) {
+        return pageCount > 0
+                && !before(number, page(0).first())
+                && !before(page(pageCount - 1).last(), number);
+    }
 
-/** The last number that was drawn or skipped, null if there is none. */
+    /** The last number that was drawn or skipped, null if there is none. */
     public @Nullable Long last() {
         return pageCount == 0 ? forgotten : (Long) page(pageCount - 1).last();
     }
@@ -136,7 +145,11 @@ return pageCount > 0 && !before(number, page(0).first()) && !before(page(pageCou
         if (firstOpen == pageCount) {
             return last();
         }
-        Account[] accounts = page(firstOpen).accounts(); int index = indexOfOpen(accounts); if (index > 0) { return accounts[index - 1].last(); }
+        Account[] accounts = page(firstOpen).accounts();
+        int index = indexOfOpen(accounts);
+        if (index > 0) {
+            return accounts[index - 1].last();
+        }
         return firstOpen == 0 ? forgotten : (Long) page(firstOpen - 1).last();
     }
 
@@ -158,7 +171,8 @@ return pageCount > 0 && !before(number, page(0).first()) && !before(page(pageCou
     }
 
     /** Opens the accounts of numbers that were just drawn. */
-    public void drawn(long first, long drawn, long increment, @Nullable String key, AccountBook book) {
+    public void drawn(
+            long first, long drawn, long increment, @Nullable String key, AccountBook book) {
         long number = first;
         AccountPage page = null;
         for (long i = 0; i < drawn; i++) {
@@ -360,8 +374,8 @@ return pageCount > 0 && !before(number, page(0).first()) && !before(page(pageCou
     }
 
     /**
-     * Puts an account at its place. One number replaces the account of that number, or is cut out of
-     * its skipped range. A range must not overlap any account.
+     * Puts an account at its place. One number replaces the account of that number, or is cut out
+     * of its skipped range. A range must not overlap any account.
      */
     public void put(Account account, AccountBook book) {
         long number = account.number();
@@ -408,7 +422,9 @@ return pageCount > 0 && !before(number, page(0).first()) && !before(page(pageCou
         }
     }
 
-    /** Inserts into a full page. The last page stays full, because accounts mostly come in order. */
+    /**
+     * Inserts into a full page. The last page stays full, because accounts mostly come in order.
+     */
     private void split(int at, int index, Account account, AccountBook book) {
         AccountPage full = page(at);
         List<Account> all = new ArrayList<>(Arrays.asList(full.accounts()));

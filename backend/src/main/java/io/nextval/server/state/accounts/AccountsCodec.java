@@ -3,9 +3,6 @@ package io.nextval.server.state.accounts;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.CommandLimits;
-import java.util.ArrayList;
-import java.util.List;
-
 import io.nextval.server.state.Account;
 import io.nextval.server.state.SnapshotFormat;
 import io.nextval.server.state.StateLimits;
@@ -13,7 +10,9 @@ import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** The accounts of a sequence in a snapshot, see {@link SnapshotFormat}. Stateless. */
 public final class AccountsCodec {
@@ -32,10 +31,10 @@ public final class AccountsCodec {
             out.writeSigned(forgotten);
         }
         if (version >= SnapshotFormat.WITH_BUDGET) {
-out.writeUnsigned(accounts.restoredUsers().size());
-accounts.restoredUsers().forEach(out::writeText);
-}
-out.writeUnsigned(accounts.pageCount());
+            out.writeUnsigned(accounts.restoredUsers().size());
+            accounts.restoredUsers().forEach(out::writeText);
+        }
+        out.writeUnsigned(accounts.pageCount());
     }
 
     /** One page; they come in their order. */
@@ -48,17 +47,24 @@ out.writeUnsigned(accounts.pageCount());
     /** Reads accounts into the book. */
     public static Accounts read(ByteReader in, int version, boolean downwards, AccountBook book) {
         Accounts accounts = new Accounts(downwards);
-        accounts.setForgotten(in.readBoolean("are accounts forgotten") ? in.readSigned("forgotten") : null);
+        accounts.setForgotten(
+                in.readBoolean("are accounts forgotten") ? in.readSigned("forgotten") : null);
         boolean dated = version >= SnapshotFormat.WITH_BUDGET;
         if (dated) {
             readUsers(in, accounts, book);
         }
         int pages = in.readCount(PAGES_MAX, 8, "pages of accounts");
         for (int i = 0; i < pages; i++) {
-            byte[] packed = in.readBytes(in.readCount(PAGE_BYTES_MAX, 1, "bytes of accounts"), "accounts");
-            Account[] page = PackedAccounts.unpack(new ByteReader(ByteBuffer.wrap(packed), in::fail), AccountPage.ACCOUNTS_MAX);
+            byte[] packed =
+                    in.readBytes(in.readCount(PAGE_BYTES_MAX, 1, "bytes of accounts"), "accounts");
+            Account[] page =
+                    PackedAccounts.unpack(
+                            new ByteReader(ByteBuffer.wrap(packed), in::fail),
+                            AccountPage.ACCOUNTS_MAX);
             // There is one way to write a page. It tells texts that are no UTF-8, too.
-            in.require(Arrays.equals(packed, PackedAccounts.pack(page, page.length)), "accounts that nobody packs so,");
+            in.require(
+                    Arrays.equals(packed, PackedAccounts.pack(page, page.length)),
+                    "accounts that nobody packs so,");
             if (!dated) {
                 Arrays.setAll(page, at -> page[at].undated());
                 packed = PackedAccounts.pack(page, page.length);
@@ -84,14 +90,21 @@ out.writeUnsigned(accounts.pageCount());
         for (Account account : page) {
             long number = account.number();
             Account.Span span = account.span();
-            in.require(before == null || accounts.before(before, number), "account of " + number + " is out of order,");
+            in.require(
+                    before == null || accounts.before(before, number),
+                    "account of " + number + " is out of order,");
             in.require(
                     Batch.isWallTime(account.drawnMillis())
                             && Batch.isWallTime(account.endedMillis())
-                            && Math.min(account.drawer(), account.ender()) >= -accounts.restoredUsers().size()
+                            && Math.min(account.drawer(), account.ender())
+                                    >= -accounts.restoredUsers().size()
                             && !"".equals(account.reason())
                             && !"".equals(account.key())
-                            && (span == null || (dated && span.step() < 0 == accounts.downwards() && AccountEntry.isRange(number, span.last(), span.step()))),
+                            && (span == null
+                                    || (dated
+                                            && span.step() < 0 == accounts.downwards()
+                                            && AccountEntry.isRange(
+                                                    number, span.last(), span.step()))),
                     "account of " + number + " is impossible,");
             before = account.last();
         }

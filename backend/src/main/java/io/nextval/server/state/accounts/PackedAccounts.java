@@ -60,10 +60,13 @@ final class PackedAccounts {
         runs(out, count, i -> accounts[i].key() == null ? 0 : 1);
         texts(out, accounts, count, Account::key);
         texts(out, ended, ended.length, Account::reason);
-for (Account account : ended) {
-Account.Span span = account.span();
-if (span != null) { out.writeSigned(span.last()); out.writeSigned(span.step()); }
-}
+        for (Account account : ended) {
+            Account.Span span = account.span();
+            if (span != null) {
+                out.writeSigned(span.last());
+                out.writeSigned(span.step());
+            }
+        }
         return out.toByteArray();
     }
 
@@ -130,7 +133,9 @@ if (span != null) { out.writeSigned(span.last()); out.writeSigned(span.step()); 
         }
         long[] drawn = new long[count];
         drawn[0] = in.readUpTo(Long.MAX_VALUE, "time of a draw");
-for (int i = 1; i < count; i++) { drawn[i] = drawn[i - 1] + in.readSigned("time of a draw"); }
+        for (int i = 1; i < count; i++) {
+            drawn[i] = drawn[i - 1] + in.readSigned("time of a draw");
+        }
         long[] drawers = users(in, count);
         long[] states = runs(in, count, "state of a number");
         return new Rest(in, numbers, drawn, drawers, states).read();
@@ -138,7 +143,9 @@ for (int i = 1; i < count; i++) { drawn[i] = drawn[i - 1] + in.readSigned("time 
 
     /** What depends on the states. */
     private static final class Rest {
-        private static final State[] STATES = {State.OPEN, State.SETTLED, State.VOID, State.SKIPPED};
+        private static final State[] STATES = {
+            State.OPEN, State.SETTLED, State.VOID, State.SKIPPED
+        };
 
         private final ByteReader in;
         private final long[] numbers;
@@ -183,7 +190,10 @@ for (int i = 1; i < count; i++) { drawn[i] = drawn[i - 1] + in.readSigned("time 
                                 ended[i],
                                 state == State.OPEN ? 0 : enders[end++],
                                 reasons[i],
-state == State.SKIPPED ? new Account.Span(in.readSigned("last number"), in.readSigned("step")) : null);
+                                state == State.SKIPPED
+                                        ? new Account.Span(
+                                                in.readSigned("last number"), in.readSigned("step"))
+                                        : null);
             }
             return accounts;
         }
@@ -211,12 +221,12 @@ state == State.SKIPPED ? new Account.Span(in.readSigned("last number"), in.readS
         }
     }
 
-    
-
     private static long[] users(ByteReader in, int count) {
         long[] users = runs(in, count, "user");
         for (long user : users) {
-            in.require(user >= -Accounts.RESTORED_USERS_MAX && user <= Privileges.USER_ID_MAX, "an impossible user");
+            in.require(
+                    user >= -Accounts.RESTORED_USERS_MAX && user <= Privileges.USER_ID_MAX,
+                    "an impossible user");
         }
         return users;
     }

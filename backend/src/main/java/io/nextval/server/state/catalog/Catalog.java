@@ -3,6 +3,7 @@ package io.nextval.server.state.catalog;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetMonitor;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BrokenStateException;
@@ -101,6 +102,8 @@ public final class Catalog {
             return users.create(create, caller, roomBytes());
         } else if (command instanceof Command.AlterUser alter) {
             return users.alter(alter, caller);
+        } else if (command instanceof SetMonitor set) {
+            return users.setMonitor(set.names(), set.member(), caller);
         } else if (command instanceof Command.DropUser drop) {
             return users.drop(drop, caller, schemas.list());
         } else if (command instanceof Command.RemoveNode remove) {

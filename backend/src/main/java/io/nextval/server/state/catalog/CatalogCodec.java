@@ -48,7 +48,7 @@ public final class CatalogCodec {
         }
         GrantsCodec.write(out, catalog.schemas().publicSchema().access());
         DroppedBlocksCodec.writeOfSchemas(out, catalog.schemas().droppedBlocks());
-        UsersCodec.write(out, catalog.users());
+        UsersCodec.write(out, version, catalog.users());
         TaskQueueCodec.write(out, catalog.tasks());
         if (version >= SnapshotFormat.WITH_MEMBERS) {
             NodesCodec.write(out, catalog.nodes());
@@ -60,7 +60,7 @@ public final class CatalogCodec {
         readSlots(in, catalog);
         readSchemas(in, catalog.schemas());
         DroppedBlocksCodec.readOfSchemas(in, logTimeMillis, catalog.schemas().droppedBlocks());
-        UsersCodec.read(in, catalog.users());
+        UsersCodec.read(in, version, catalog.users());
         TaskQueueCodec.read(in, catalog.tasks(), catalog.schemas());
         if (version >= SnapshotFormat.WITH_MEMBERS) {
             NodesCodec.read(in, catalog.nodes());

@@ -29,8 +29,9 @@ final class AnswerBytes {
                 bytes += BASE + text(notice.sqlState()) + text(notice.message());
             }
             return bytes;
-        } else if (answer instanceof Answer.Warned warned) { return 2 * BASE + text(warned.warning().sqlState()) + text(warned.warning().message());
-} else if (answer instanceof Answer.Held held) {
+        } else if (answer instanceof Answer.Warned warned) {
+            return 2 * BASE + text(warned.warning().sqlState()) + text(warned.warning().message());
+        } else if (answer instanceof Answer.Held held) {
             return BASE + of(held.answer());
         }
         return BASE;

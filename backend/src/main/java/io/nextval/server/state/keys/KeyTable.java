@@ -63,8 +63,8 @@ public final class KeyTable {
     interface Useless {
         boolean test(long value, long mark);
 
-/** An entry for which {@link #test} held was removed. */
-default void removed(long mark) {}
+        /** An entry for which {@link #test} held was removed. */
+        default void removed(long mark) {}
     }
 
     private static final class Page {
@@ -243,7 +243,9 @@ default void removed(long mark) {}
             Page page = old.pages[i];
             size -= page.size;
             for (int at = 0; at < page.size * LONGS; at += LONGS) {
-                if (useless.test(page.longs[at + 2], page.longs[at + 3])) { useless.removed(page.longs[at + 3]); } else {
+                if (useless.test(page.longs[at + 2], page.longs[at + 3])) {
+                    useless.removed(page.longs[at + 3]);
+                } else {
                     if (count == 0 || pages[count - 1].size == SWEPT_ENTRIES) {
                         pages[count++] = new Page(new long[SWEPT_ENTRIES * LONGS], 0, stamp);
                     }

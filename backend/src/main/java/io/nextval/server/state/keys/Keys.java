@@ -58,7 +58,9 @@ public final class Keys {
     /** The number that the key with this hash got in a history, if it is still kept. */
     public @Nullable Long find(KeyId hash, int history, long nowMillis) {
         KeyTable.Kept kept = history == 0 ? null : table.find(hash.in(history));
-        return kept == null || isExpired(kept.value(), kept.mark(), nowMillis) ? null : (Long) kept.value();
+        return kept == null || isExpired(kept.value(), kept.mark(), nowMillis)
+                ? null
+                : (Long) kept.value();
     }
 
     /** Whether an entry is kept no longer, so that it only waits for the sweep. */
@@ -69,16 +71,23 @@ public final class Keys {
     /** Log time in the mark is rounded down, so a key is never kept for less than was said. */
     private boolean isExpired(long number, long mark, long keepSeconds, long nowMillis) {
         return keepSeconds < 0
-                || (nowMillis / 1_000 - secondsOf(mark) > keepSeconds && !owners.hasAccount(historyOf(mark), number));
+                || (nowMillis / 1_000 - secondsOf(mark) > keepSeconds
+                        && !owners.hasAccount(historyOf(mark), number));
     }
 
     /** How many keys of a history are still kept. Reads the whole table. */
     public long countKept(int history, long nowMillis) {
         long keepSeconds = owners.keepSeconds(history);
         long[] kept = {0};
-        table.look(0, KeyTable.SEGMENTS, (high, low, number, mark) -> {
-            if (historyOf(mark) == history && !isExpired(number, mark, keepSeconds, nowMillis)) { kept[0]++; }
-        });
+        table.look(
+                0,
+                KeyTable.SEGMENTS,
+                (high, low, number, mark) -> {
+                    if (historyOf(mark) == history
+                            && !isExpired(number, mark, keepSeconds, nowMillis)) {
+                        kept[0]++;
+                    }
+                });
         return kept[0];
     }
 

@@ -48,7 +48,7 @@ public final class KeysCodec {
                     history > 0 && Keys.secondsOf(mark) <= logTimeMillis / 1_000,
                     "a key of no history or of the future,");
             in.require(keys.table().append(high, low, value, mark), "a key out of order,");
-keys.restored(mark);
+            keys.restored(mark);
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.Account;
-import io.nextval.server.state.NoticeText;
-
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
@@ -67,7 +66,10 @@ final class AccountAnswers {
     static Answer wouldGoBack(SequenceName name, @Nullable Long last) {
         return Refusals.rejected(
                 WRONG_STATE,
-                shown(name) + " keeps accounts, so it can not go back: " + last + " was drawn or skipped",
+                shown(name)
+                        + " keeps accounts, so it can not go back: "
+                        + last
+                        + " was drawn or skipped",
                 "No number may have two accounts.",
                 "Go on behind "
                         + last
@@ -90,7 +92,9 @@ final class AccountAnswers {
     static Answer full() {
         return Refusals.rejected(
                 LIMIT_EXCEEDED,
-                "there is no room for more accounts: all of a group may take " + StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX + " bytes",
+                "there is no room for more accounts: all of a group may take "
+                        + StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX
+                        + " bytes",
                 "Nothing was done.",
                 "Ask an operator to free memory: nextval.sequence_usage shows what each sequence holds.");
     }
@@ -98,7 +102,13 @@ final class AccountAnswers {
     static NoticeText voidKey(SequenceName name, Account account) {
         return new NoticeText(
                 Answer.VOID_KEY,
-                "the key has number " + account.number() + " of " + shown(name) + ", which is void (" + account.reason() + "); use a new key for a new number");
+                "the key has number "
+                        + account.number()
+                        + " of "
+                        + shown(name)
+                        + ", which is void ("
+                        + account.reason()
+                        + "); use a new key for a new number");
     }
 
     static Answer reasonTooLong() {

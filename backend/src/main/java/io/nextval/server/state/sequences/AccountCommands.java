@@ -1,10 +1,8 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.RestoreAccounts;
-import java.util.Objects;
-
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RestoreAccounts;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.HeapBytes;
@@ -21,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * What sequences that keep accounts are told of their numbers: whoever may draw them may say what
@@ -44,24 +43,38 @@ public final class AccountCommands {
             return AccountAnswers.tooManyAtOnce(sequence.name(), count);
         }
         long bytes = Accounts.bytesOf(count, key);
-        if (!table.memory().budget().isSet()) { return table.accountBook().hasRoom(bytes) ? Quotas.refusal(table, sequence, 0, count, bytes) : AccountAnswers.full(); }
-        return noRoom(table, sequence, key == null ? 0 : 1, count, bytes + count * HeapBytes.PREPAID_REASON);
+        if (!table.memory().budget().isSet()) {
+            return table.accountBook().hasRoom(bytes)
+                    ? Quotas.refusal(table, sequence, 0, count, bytes)
+                    : AccountAnswers.full();
+        }
+        return noRoom(
+                table,
+                sequence,
+                key == null ? 0 : 1,
+                count,
+                bytes + count * HeapBytes.PREPAID_REASON);
     }
 
     /** Why there is no room for so many more keys, and accounts of so many bytes; or null. */
-    static @Nullable Answer noRoom(SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
+    static @Nullable Answer noRoom(
+            SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
         Answer refusal = beyondLimits(table, keys, bytes);
         return refusal != null ? refusal : Quotas.refusal(table, sequence, keys, accounts, bytes);
     }
 
     /** The same whatever the quota is. */
     static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
-        if (bytes > 0 && table.accountBook().heapBytes() + bytes > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
+        if (bytes > 0
+                && table.accountBook().heapBytes() + bytes
+                        > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
             return AccountAnswers.full();
         } else if (table.keys().isFull(keys)) {
             return SequenceRefusals.tooManyKeys();
         }
-        return table.memory().hasRoom(bytes + (long) keys * HeapBytes.KEY) ? null : Refusals.noMemory("more accounts");
+        return table.memory().hasRoom(bytes + (long) keys * HeapBytes.KEY)
+                ? null
+                : Refusals.noMemory("more accounts");
     }
 
     /** Opens the accounts of what was drawn. */
@@ -93,25 +106,33 @@ public final class AccountCommands {
         }
         String reason = command.reason();
         long splits = 0;
-long splitBytes = 0;
-for (long number : command.numbers()) {
-Accounts.Ending ending = accounts.ending(number, reason);
-Answer refusal = refusal(ending, accounts, name, number);
-if (refusal != null) { return refusal; }
-else if (ending == Accounts.Ending.SKIPPED) {
-splits++;
-splitBytes += Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number))) + Accounts.bytesOf(1, reason);
-}
-}
+        long splitBytes = 0;
+        for (long number : command.numbers()) {
+            Accounts.Ending ending = accounts.ending(number, reason);
+            Answer refusal = refusal(ending, accounts, name, number);
+            if (refusal != null) {
+                return refusal;
+            } else if (ending == Accounts.Ending.SKIPPED) {
+                splits++;
+                splitBytes +=
+                        Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number)))
+                                + Accounts.bytesOf(1, reason);
+            }
+        }
         AccountBook book = table.accountBook();
         Answer noRoom =
                 reason == null ? null : noRoom(sequence, accounts, command.numbers(), reason);
-        if (noRoom == null && splits > 0) { noRoom = noRoom(table, sequence, 0, 2 * splits, splitBytes); }
-if (noRoom != null) { return noRoom; }
+        if (noRoom == null && splits > 0) {
+            noRoom = noRoom(table, sequence, 0, 2 * splits, splitBytes);
+        }
+        if (noRoom != null) {
+            return noRoom;
+        }
         long ended = 0;
         for (long number : command.numbers()) {
             // The same number may be named twice.
-            if (accounts.ending(number, reason) != Accounts.Ending.SAID_BEFORE) { accounts.end(number, reason, book);
+            if (accounts.ending(number, reason) != Accounts.Ending.SAID_BEFORE) {
+                accounts.end(number, reason, book);
                 ended++;
             }
         }
@@ -133,7 +154,7 @@ if (noRoom != null) { return noRoom; }
         }
         long unpaid =
                 (long) reason.getBytes(StandardCharsets.UTF_8).length - HeapBytes.PREPAID_REASON;
-        
+
         if (unpaid <= 0 || fits(sequence, unpaid * numbers.size())) {
             return null;
         }
@@ -146,15 +167,18 @@ if (noRoom != null) { return noRoom; }
     }
 
     /** Whether the limits and their reserve hold so many more bytes of reasons. */
-private boolean fits(Sequence sequence, long bytes) {
-long more = bytes - table.memory().budget().reasonReserveBytes();
-return Quotas.allowsReasons(table, sequence, bytes) && table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
+    private boolean fits(Sequence sequence, long bytes) {
+        long more = bytes - table.memory().budget().reasonReserveBytes();
+        return Quotas.allowsReasons(table, sequence, bytes)
+                && table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
                 && table.accountBook().heapBytes() + more
                         <= StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
     }
 
     private static @Nullable Answer refusal(
-            Accounts.Ending ending, Accounts accounts, SequenceName name, long number) { return switch (ending) { case ENDED, SKIPPED, SAID_BEFORE -> null;
+            Accounts.Ending ending, Accounts accounts, SequenceName name, long number) {
+        return switch (ending) {
+            case ENDED, SKIPPED, SAID_BEFORE -> null;
             case UNKNOWN -> AccountAnswers.notDrawn(name, number);
             case FORGOTTEN -> AccountAnswers.forgotten(name, number);
             case CONTRADICTED -> {
@@ -202,7 +226,8 @@ return Quotas.allowsReasons(table, sequence, bytes) && table.memory().dataBytes(
                     } else if (sequence.accounts() == null) {
                         return Refusals.noAccounts(name);
                     }
-                    return new AccountRestore(table, sequence, nowMillis).add(AccountBatch.unpack(command.packed()));
+                    return new AccountRestore(table, sequence, nowMillis)
+                            .add(AccountBatch.unpack(command.packed()));
                 });
     }
 }

@@ -2,6 +2,7 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.AccountEntry.Kind;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.HeapBytes;
@@ -10,6 +11,9 @@ import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.Grid;
 import io.nextval.server.state.keys.KeyId;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -17,18 +21,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-
-import io.nextval.server.command.AccountEntry.Kind;
 
 /**
  * Adds one {@link AccountBatch} to a sequence that keeps accounts. The applying thread only.
  *
  * <p>It first plans every change and looks for conflicts, then checks the room, and only then
- * changes anything. The entries are in the order of the sequence and do not overlap, so the plan for
- * one cannot depend on another. What the sequence knows already stays: an entry only fills a gap,
- * takes a number out of a skipped range, or ends an open account. So the same batch again changes
- * nothing. Quotas do not apply, because a backup must load whole.
+ * changes anything. The entries are in the order of the sequence and do not overlap, so the plan
+ * for one cannot depend on another. What the sequence knows already stays: an entry only fills a
+ * gap, takes a number out of a skipped range, or ends an open account. So the same batch again
+ * changes nothing. Quotas do not apply, because a backup must load whole.
  */
 final class AccountRestore {
     private final SequenceTable table;
@@ -60,7 +61,15 @@ final class AccountRestore {
         AccountEntry before = null;
         for (AccountEntry entry : batch.entries()) {
             if (!follows(entry, before)) {
-                return Refusals.rejected("22023", "the account of number " + entry.number() + " is not in the order of sequence \"" + sequence.name().name() + '"', "Nothing was added.", "Check the sign of its INCREMENT.");
+                return Refusals.rejected(
+                        "22023",
+                        "the account of number "
+                                + entry.number()
+                                + " is not in the order of sequence \""
+                                + sequence.name().name()
+                                + '"',
+                        "Nothing was added.",
+                        "Check the sign of its INCREMENT.");
             }
             int changes = planned.size() + newKeys.size();
             plan(entry, batch.checkOnly());
@@ -76,14 +85,17 @@ final class AccountRestore {
 
     private boolean follows(AccountEntry entry, @Nullable AccountEntry before) {
         return (entry.step() == 0 || entry.step() < 0 == accounts.downwards())
-                && (before == null || (before.kind() != Kind.MARGIN && accounts.before(before.last(), entry.number())));
+                && (before == null
+                        || (before.kind() != Kind.MARGIN
+                                && accounts.before(before.last(), entry.number())));
     }
 
     /** A check of a backup runs before the sequence is moved, so its numbers may be ahead. */
     private void plan(AccountEntry entry, boolean checkOnly) {
         if (entry.kind() == Kind.MARGIN) {
             planMargin(entry);
-        } else if (!sequence.isBehind(entry.last()) && (entry.kind() == Kind.STORED || !checkOnly)) {
+        } else if (!sequence.isBehind(entry.last())
+                && (entry.kind() == Kind.STORED || !checkOnly)) {
             conflicts.add("number " + entry.last() + " has been neither issued nor skipped");
         } else if (entry.kind() == Kind.FORGOTTEN) {
             forgotten = entry.number();
@@ -98,10 +110,16 @@ final class AccountRestore {
 
     private void planMargin(AccountEntry entry) {
         Grid grid = new Grid(entry.number(), sequence.definition().increment());
-        Long last = sequence.isCalled() ? grid.upTo(sequence.lastValue()) : grid.before(sequence.lastValue());
+        Long last =
+                sequence.isCalled()
+                        ? grid.upTo(sequence.lastValue())
+                        : grid.before(sequence.lastValue());
         if (last != null && !accounts.isForgotten(entry.number())) {
             Account.Span span = new Account.Span(last, grid.step());
-            fillGaps(Account.skipped(entry.number(), span, book.wallMillis(), book.user(), entry.reason()), true);
+            fillGaps(
+                    Account.skipped(
+                            entry.number(), span, book.wallMillis(), book.user(), entry.reason()),
+                    true);
         }
     }
 
@@ -115,7 +133,11 @@ final class AccountRestore {
         Long covered = around != null ? (Long) around.last() : accounts.forgotten();
         Long from = covered == null ? (Long) range.number() : grid.after(covered);
         Iterator<Account> inside =
-                accounts.between(Math.min(range.number(), range.last()), Math.max(range.number(), range.last()), false, false);
+                accounts.between(
+                        Math.min(range.number(), range.last()),
+                        Math.max(range.number(), range.last()),
+                        false,
+                        false);
         while (from != null && inside.hasNext()) {
             Account next = inside.next();
             if (accounts.before(from, next.number())) {
@@ -134,12 +156,26 @@ final class AccountRestore {
             planInGap(account, there);
         } else if (!isSameDraw(there, account)) {
             conflicts.add(
-                    "number " + account.number() + " was drawn with " + Conflicts.shown(there.key()) + " here, and "
-                            + (there.key() == null && account.key() == null ? "at another time" : "with " + Conflicts.shown(account.key())) + " there");
+                    "number "
+                            + account.number()
+                            + " was drawn with "
+                            + Conflicts.shown(there.key())
+                            + " here, and "
+                            + (there.key() == null && account.key() == null
+                                    ? "at another time"
+                                    : "with " + Conflicts.shown(account.key()))
+                            + " there");
         } else if (there.open() && !account.open()) {
             plan(there.ended(account.reason(), account.endedMillis(), account.ender()), there);
         } else if (!there.open() && !account.open() && there.state() != account.state()) {
-            conflicts.add("number " + account.number() + " is " + there.state().word() + " here, and " + account.state().word() + " there");
+            conflicts.add(
+                    "number "
+                            + account.number()
+                            + " is "
+                            + there.state().word()
+                            + " here, and "
+                            + account.state().word()
+                            + " there");
         }
         // Older versions could give a key two accounts; the dump's keys say which one it has.
         String key = account.key();
@@ -173,7 +209,13 @@ final class AccountRestore {
         if (there == null || there.span() != null) {
             planInGap(settled(Account.drawn(number, 0, 0, key)), there);
         } else if (there.key() != null && !there.key().equals(key)) {
-            conflicts.add("number " + number + " has " + Conflicts.shown(there.key()) + ", not " + Conflicts.shown(key));
+            conflicts.add(
+                    "number "
+                            + number
+                            + " has "
+                            + Conflicts.shown(there.key())
+                            + ", not "
+                            + Conflicts.shown(key));
         } else if (there.state() == Account.State.VOID) {
             conflicts.add("number " + number + " of " + Conflicts.shown(key) + " is void");
         } else if (there.open() || there.key() == null) {
@@ -196,7 +238,9 @@ final class AccountRestore {
 
     private void plan(Account account, @Nullable Account replaced) {
         planned.add(account);
-        bytes += Accounts.heapBytesOf(account) - (replaced == null ? 0 : Accounts.heapBytesOf(replaced));
+        bytes +=
+                Accounts.heapBytesOf(account)
+                        - (replaced == null ? 0 : Accounts.heapBytesOf(replaced));
     }
 
     private @Nullable Long numberOf(String key) {
@@ -236,7 +280,11 @@ final class AccountRestore {
             newUsers.clear();
         }
         if (accounts.restoredUsers().size() + newUsers.size() > Accounts.RESTORED_USERS_MAX) {
-            return Refusals.rejected("54000", "restored accounts name more than " + Accounts.RESTORED_USERS_MAX + " users", "Nothing was added.", "");
+            return Refusals.rejected(
+                    "54000",
+                    "restored accounts name more than " + Accounts.RESTORED_USERS_MAX + " users",
+                    "Nothing was added.",
+                    "");
         }
         long more = bytes + newUsers.stream().mapToLong(HeapBytes::text).sum();
         Answer refusal = AccountCommands.beyondLimits(table, newKeys.size(), more);
@@ -248,7 +296,14 @@ final class AccountRestore {
         if (forgotten != null) {
             accounts.restoreForgotten(forgotten);
         }
-        newKeys.forEach((hash, number) -> table.keys().put(hash, table.keyOwners().historyOf(sequence), number, nowMillis));
+        newKeys.forEach(
+                (hash, number) ->
+                        table.keys()
+                                .put(
+                                        hash,
+                                        table.keyOwners().historyOf(sequence),
+                                        number,
+                                        nowMillis));
         return null;
     }
 }

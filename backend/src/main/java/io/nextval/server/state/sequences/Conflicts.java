@@ -3,8 +3,10 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
-import java.util.StringJoiner;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.StringJoiner;
 
 /** Collects why keys or accounts cannot be added to a sequence, and names the first few. */
 final class Conflicts {
@@ -33,7 +35,11 @@ final class Conflicts {
     Answer refusal() {
         return Refusals.rejected(
                 UNIQUE_VIOLATION,
-                "conflict in sequence \"" + sequence.name() + "\": " + named + (count > NAMED_MAX ? "; and " + (count - NAMED_MAX) + " more" : ""),
+                "conflict in sequence \""
+                        + sequence.name()
+                        + "\": "
+                        + named
+                        + (count > NAMED_MAX ? "; and " + (count - NAMED_MAX) + " more" : ""),
                 "Nothing was added.",
                 "");
     }
@@ -44,6 +50,8 @@ final class Conflicts {
             return "no key";
         }
         boolean cut = key.codePointCount(0, key.length()) > KEY_CHARS_MAX;
-        return "key \"" + (cut ? key.substring(0, key.offsetByCodePoints(0, KEY_CHARS_MAX)) + "…" : key) + '"';
+        return "key \""
+                + (cut ? key.substring(0, key.offsetByCodePoints(0, KEY_CHARS_MAX)) + "…" : key)
+                + '"';
     }
 }

@@ -135,11 +135,16 @@ public final class DatabaseCommands {
             }
         }
         Answer answer = commands.setValue(set, caller, nowMillis);
-        return answer instanceof Answer.Held held ? new Answer.Held(held.untilLogMillis(), withoutValue(held.answer())) : withoutValue(answer); }
+        return answer instanceof Answer.Held held
+                ? new Answer.Held(held.untilLogMillis(), withoutValue(held.answer()))
+                : withoutValue(answer);
+    }
 
-private static Answer withoutValue(Answer answer) {
-if (answer instanceof Answer.Warned warned) { return new Answer.Done(List.of(warned.warning())); }
-return answer instanceof Answer.Granted ? Answers.DONE : answer;
+    private static Answer withoutValue(Answer answer) {
+        if (answer instanceof Answer.Warned warned) {
+            return new Answer.Done(List.of(warned.warning()));
+        }
+        return answer instanceof Answer.Granted ? Answers.DONE : answer;
     }
 
     private Answer drop(Command.DropSequence drop, String database, Caller caller, long nowMillis) {

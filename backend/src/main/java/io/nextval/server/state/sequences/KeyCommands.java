@@ -14,10 +14,12 @@ import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.keys.KeyId;
 import io.nextval.server.state.keys.Keys;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Gives idempotency keys their numbers. The applying thread only. */
 public final class KeyCommands {
@@ -29,7 +31,9 @@ public final class KeyCommands {
         this.commands = commands;
     }
 
-    /** The number of a key: the one that it got in this history of the sequence, or else the next. */
+    /**
+     * The number of a key: the one that it got in this history of the sequence, or else the next.
+     */
     public Answer numberFor(Command.NumberFor command, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
@@ -49,7 +53,10 @@ public final class KeyCommands {
         if (known != null) {
             return known(sequence, known);
         }
-        Answer refusal = command.known() ? SequenceRefusals.tooManyKeys() : noRoom(sequence, 1, true, nowMillis);
+        Answer refusal =
+                command.known()
+                        ? SequenceRefusals.tooManyKeys()
+                        : noRoom(sequence, 1, true, nowMillis);
         if (refusal != null) {
             return refusal;
         }
@@ -59,7 +66,8 @@ public final class KeyCommands {
         }
         long number = sequence.lastValue();
         keys.put(hash, table.keyOwners().historyOf(sequence), number, nowMillis);
-        return new Answer.Granted(sequence.id(), number, 1, sequence.definition().increment(), null);
+        return new Answer.Granted(
+                sequence.id(), number, 1, sequence.definition().increment(), null);
     }
 
     private static Answer known(Sequence sequence, long number) {
@@ -71,7 +79,8 @@ public final class KeyCommands {
                 : value;
     }
 
-    private @Nullable Answer noRoom(Sequence sequence, int more, boolean withinQuota, long nowMillis) {
+    private @Nullable Answer noRoom(
+            Sequence sequence, int more, boolean withinQuota, long nowMillis) {
         if (withinQuota && Quotas.refusal(table, sequence, more, 0, 0) != null) {
             table.keys().sweepForQuota(nowMillis);
         }
@@ -88,8 +97,8 @@ public final class KeyCommands {
 
     /**
      * Adds the keys of a dump: all of them, or none if one has another number here. A key whose
-     * number the sequence is still to issue is left out, with a warning: it was drawn while the dump
-     * was written, beyond the margin.
+     * number the sequence is still to issue is left out, with a warning: it was drawn while the
+     * dump was written, beyond the margin.
      */
     public Answer addKeys(Command.AddKeys command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
@@ -105,7 +114,11 @@ public final class KeyCommands {
         }
         List<Added> added = new ArrayList<>();
         for (ByteBuffer packed = PackedKeys.read(command.packed()); packed.hasRemaining(); ) {
-            added.add(new Added(new KeyId(packed.getLong(), packed.getLong()), packed.getLong(), Math.max(0, packed.getInt())));
+            added.add(
+                    new Added(
+                            new KeyId(packed.getLong(), packed.getLong()),
+                            packed.getLong(),
+                            Math.max(0, packed.getInt())));
         }
         int more = added.size();
         if (table.stamped()) {
@@ -126,12 +139,20 @@ public final class KeyCommands {
         for (Added key : added) {
             Long known = table.keys().find(key.hash(), sequence.keyHistory(), nowMillis);
             if (known != null && known != key.number()) {
-                conflicts.add("the key of number " + key.number() + " has number " + known + " here");
+                conflicts.add(
+                        "the key of number " + key.number() + " has number " + known + " here");
             } else if (known == null) {
                 unknown++;
                 Account account = accounts == null ? null : accounts.find(key.number());
-                if (account != null && account.key() != null && !KeyId.hash(account.key()).equals(key.hash())) {
-                    conflicts.add("number " + key.number() + " has " + Conflicts.shown(account.key()) + " here, and another key there");
+                if (account != null
+                        && account.key() != null
+                        && !KeyId.hash(account.key()).equals(key.hash())) {
+                    conflicts.add(
+                            "number "
+                                    + key.number()
+                                    + " has "
+                                    + Conflicts.shown(account.key())
+                                    + " here, and another key there");
                 }
             }
         }
@@ -145,13 +166,24 @@ public final class KeyCommands {
             if (!sequence.isBehind(key.number())) {
                 ahead++;
             } else if (table.keys().find(key.hash(), history, nowMillis) == null) {
-                table.keys().put(key.hash(), history, key.number(), nowMillis - key.ageSeconds() * 1_000);
+                table.keys()
+                        .put(
+                                key.hash(),
+                                history,
+                                key.number(),
+                                nowMillis - key.ageSeconds() * 1_000);
             }
         }
         return ahead == 0 || !table.stamped()
                 ? Answers.DONE
-                : new Answer.Done(List.of(new NoticeText(
-                        Answer.FORGOTTEN,
-                        "left out " + ahead + " of the keys: sequence \"" + sequence.name().name() + "\" will issue their numbers again; advance it, then import the dump")));
+                : new Answer.Done(
+                        List.of(
+                                new NoticeText(
+                                        Answer.FORGOTTEN,
+                                        "left out "
+                                                + ahead
+                                                + " of the keys: sequence \""
+                                                + sequence.name().name()
+                                                + "\" will issue their numbers again; advance it, then import the dump")));
     }
 }

@@ -13,13 +13,15 @@ import io.nextval.server.state.keys.KeyId;
 import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.wire.codec.ByteWriter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Ties the histories of {@link Keys} to the sequences of a table. The applying thread only. */
 public final class KeyOwners implements Keys.Owners {
@@ -100,8 +102,11 @@ public final class KeyOwners implements Keys.Owners {
     private void restore(Sequence sequence, long nowMillis) {
         Keys keys = table.keys();
         Iterator<Account> latestFirst =
-                Objects.requireNonNull(sequence.accounts()).between(Long.MIN_VALUE, Long.MAX_VALUE, false, true);
-        while (latestFirst.hasNext() && !keys.isFull(1) && table.memory().hasRoomEventually(HeapBytes.KEY)) {
+                Objects.requireNonNull(sequence.accounts())
+                        .between(Long.MIN_VALUE, Long.MAX_VALUE, false, true);
+        while (latestFirst.hasNext()
+                && !keys.isFull(1)
+                && table.memory().hasRoomEventually(HeapBytes.KEY)) {
             Account account = latestFirst.next();
             KeyId hash = account.key() == null ? null : KeyId.hash(account.key());
             if (hash != null && keys.find(hash, sequence.keyHistory(), nowMillis) == null) {
@@ -114,7 +119,9 @@ public final class KeyOwners implements Keys.Owners {
     public List<DumpedKeys> dumped(int part, long nowMillis) {
         Map<Integer, ByteWriter> byHistory = new TreeMap<>();
         int segments = KeyTable.SEGMENTS / DumpedKeys.PARTS;
-        table.keys().table().look(
+        table.keys()
+                .table()
+                .look(
                         part * segments,
                         segments,
                         (high, low, value, mark) -> {
@@ -122,7 +129,10 @@ public final class KeyOwners implements Keys.Owners {
                                 return;
                             }
                             int history = Keys.historyOf(mark);
-                            ByteWriter out = byHistory.computeIfAbsent(history, h -> new ByteWriter(1024, BrokenStateException::new));
+                            ByteWriter out =
+                                    byHistory.computeIfAbsent(
+                                            history,
+                                            h -> new ByteWriter(1024, BrokenStateException::new));
                             KeyId hash = new KeyId(high, low).in(history);
                             out.writeFixedLong(hash.high());
                             out.writeFixedLong(hash.low());
@@ -137,7 +147,8 @@ public final class KeyOwners implements Keys.Owners {
                     SequenceName name = Objects.requireNonNull(owner(history)).name();
                     for (int from = 0; from < packed.size(); from += bytes) {
                         int to = Math.min(packed.size(), from + bytes);
-                        dumped.add(new DumpedKeys(name, PackedKeys.write(packed.array(), from, to)));
+                        dumped.add(
+                                new DumpedKeys(name, PackedKeys.write(packed.array(), from, to)));
                     }
                 });
         return dumped;

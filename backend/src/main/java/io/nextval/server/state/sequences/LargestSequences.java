@@ -3,14 +3,9 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.PagedTable;
 import io.nextval.server.state.SequenceMemory;
-import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.keys.KeyTable;
-import io.nextval.server.state.keys.Keys;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Finds the sequences of a group that use most memory. Made by the applying thread; {@link #find}

@@ -10,8 +10,10 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * Keeps one sequence from taking the room of all others. Stateless; the applying thread only.
@@ -37,7 +39,8 @@ final class Quotas {
                     sequence.setQuota(
                             new Quota(
                                     Objects.requireNonNullElse(command.keys(), now.keys()),
-                                    Objects.requireNonNullElse(command.accounts(), now.accounts())));
+                                    Objects.requireNonNullElse(
+                                            command.accounts(), now.accounts())));
                     return Answers.DONE;
                 });
     }
@@ -49,9 +52,13 @@ final class Quotas {
             return null;
         }
         Quota quota = sequence.quota();
-        if (keys > 0 && quota.keys() != Quota.DEFAULT && sequence.keyCount() + keys > quota.keys()) {
+        if (keys > 0
+                && quota.keys() != Quota.DEFAULT
+                && sequence.keyCount() + keys > quota.keys()) {
             return exceeded(sequence, quota.keys(), "KEYS", "idempotency keys");
-        } else if (accounts > 0 && quota.accounts() != Quota.DEFAULT && sequence.accountCount() + accounts > quota.accounts()) {
+        } else if (accounts > 0
+                && quota.accounts() != Quota.DEFAULT
+                && sequence.accountCount() + accounts > quota.accounts()) {
             return exceeded(sequence, quota.accounts(), "ACCOUNTS", "accounts");
         }
         boolean ofKeys = keys > 0 && quota.keys() == Quota.DEFAULT;
@@ -59,18 +66,36 @@ final class Quotas {
         long freeKeys = StateLimits.KEYS_PER_GROUP_MAX - (long) table.keys().table().size();
         boolean fits =
                 (!ofKeys || leavesReserve(sequence.keyCount(), keys, freeKeys))
-                        && (!ofAccounts || leavesReserve(accountBytes(sequence), accountBytes, freeAccountBytes(table)))
-                        && (!(ofKeys || ofAccounts) || leavesReserve(bytes(sequence), keys * HeapBytes.KEY + accountBytes, table.memory().freeBytes()));
+                        && (!ofAccounts
+                                || leavesReserve(
+                                        accountBytes(sequence),
+                                        accountBytes,
+                                        freeAccountBytes(table)))
+                        && (!(ofKeys || ofAccounts)
+                                || leavesReserve(
+                                        bytes(sequence),
+                                        keys * HeapBytes.KEY + accountBytes,
+                                        table.memory().freeBytes()));
         return fits ? null : reserved(sequence);
     }
 
-    /** Long reasons may take half of the reserve, so that a full sequence can still void numbers. */
+    /**
+     * Long reasons may take half of the reserve, so that a full sequence can still void numbers.
+     */
     static boolean allowsReasons(SequenceTable table, Sequence sequence, long bytes) {
         return !table.stamped()
                 || sequence.quota().accounts() != Quota.DEFAULT
                 || !table.memory().budget().isSet()
-                || (leavesReserve(accountBytes(sequence) / 2, bytes, freeAccountBytes(table) + table.memory().budget().reasonReserveBytes())
-                        && leavesReserve(bytes(sequence) / 2, bytes, table.memory().freeBytes() + table.memory().budget().reasonReserveBytes()));
+                || (leavesReserve(
+                                accountBytes(sequence) / 2,
+                                bytes,
+                                freeAccountBytes(table)
+                                        + table.memory().budget().reasonReserveBytes())
+                        && leavesReserve(
+                                bytes(sequence) / 2,
+                                bytes,
+                                table.memory().freeBytes()
+                                        + table.memory().budget().reasonReserveBytes()));
     }
 
     private static boolean leavesReserve(long own, long more, long free) {
@@ -94,16 +119,31 @@ final class Quotas {
     private static Answer exceeded(Sequence sequence, long quota, String keyword, String what) {
         return Refusals.rejected(
                 LIMIT_EXCEEDED,
-                "sequence \"" + sequence.name().name() + "\" would exceed its quota of " + quota + " " + what,
+                "sequence \""
+                        + sequence.name().name()
+                        + "\" would exceed its quota of "
+                        + quota
+                        + " "
+                        + what,
                 "Nothing was changed. Known keys still get their numbers.",
-                "A superuser can raise it: ALTER SEQUENCE " + sequence.name().display() + " QUOTA " + keyword + " n.");
+                "A superuser can raise it: ALTER SEQUENCE "
+                        + sequence.name().display()
+                        + " QUOTA "
+                        + keyword
+                        + " n.");
     }
 
     private static Answer reserved(Sequence sequence) {
         return Refusals.rejected(
                 LIMIT_EXCEEDED,
-                "sequence \"" + sequence.name().name() + "\" would exceed its default quota: the remaining memory is reserved for smaller sequences",
-                "Nothing was changed. It holds " + sequence.keyCount() + " idempotency keys and " + sequence.accountCount() + " accounts; known keys still get their numbers.",
+                "sequence \""
+                        + sequence.name().name()
+                        + "\" would exceed its default quota: the remaining memory is reserved for smaller sequences",
+                "Nothing was changed. It holds "
+                        + sequence.keyCount()
+                        + " idempotency keys and "
+                        + sequence.accountCount()
+                        + " accounts; known keys still get their numbers.",
                 "Ask an operator for more memory or for a quota of its own (ALTER SEQUENCE … QUOTA). nextval.sequence_usage shows what each sequence holds.");
     }
 }

@@ -1,17 +1,16 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Holdings;
-import io.nextval.server.state.Quota;
-import io.nextval.server.state.accounts.Grid;
-
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Holdings;
 import io.nextval.server.state.Holds;
 import io.nextval.server.state.NumbersLeft;
+import io.nextval.server.state.Quota;
 import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.Grid;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Wrap;
 
@@ -67,10 +66,10 @@ public final class Sequence implements Cloneable {
     /** The number of the history that its keys belong to; 0 while it has none. */
     private int keyHistory;
 
-/** How many entries of the table of keys belong to that history. Not in snapshots. */
-private int keyCount;
+    /** How many entries of the table of keys belong to that history. Not in snapshots. */
+    private int keyCount;
 
-private Quota quota = Quota.DEFAULTS;
+    private Quota quota = Quota.DEFAULTS;
 
     /** Null before the first draw that was counted. */
     private @Nullable RecentDraws draws;
@@ -167,17 +166,30 @@ private Quota quota = Quota.DEFAULTS;
         return keyHistory;
     }
 
-    void setKeyHistory(int history) { keyHistory = history; keyCount = 0; }
+    void setKeyHistory(int history) {
+        keyHistory = history;
+        keyCount = 0;
+    }
 
-int keyCount() { return keyCount; }
+    int keyCount() {
+        return keyCount;
+    }
 
-void countKeys(int more) { keyCount += more; }
+    void countKeys(int more) {
+        keyCount += more;
+    }
 
-long accountCount() { return accounts == null ? 0 : accounts.count(); }
+    long accountCount() {
+        return accounts == null ? 0 : accounts.count();
+    }
 
-Quota quota() { return quota; }
+    Quota quota() {
+        return quota;
+    }
 
-void setQuota(Quota to) { quota = to; }
+    void setQuota(Quota to) {
+        quota = to;
+    }
 
     int stamp() {
         return stamp;
@@ -223,8 +235,8 @@ void setQuota(Quota to) { quota = to; }
             altered.accounts = accounts;
         }
         altered.keyHistory = keyHistory;
-altered.keyCount = keyCount;
-altered.quota = quota;
+        altered.keyCount = keyCount;
+        altered.quota = quota;
         return altered;
     }
 
@@ -242,23 +254,29 @@ altered.quota = quota;
     }
 
     /** The numbers that are still to come in this run; null if there are none. */
-@Nullable Grid ahead() {
-return !isCalled ? new Grid(lastValue, increment) : stepsFrom(lastValue) == 0 ? null : new Grid(lastValue + increment, increment);
-}
+    @Nullable Grid ahead() {
+        return !isCalled
+                ? new Grid(lastValue, increment)
+                : stepsFrom(lastValue) == 0 ? null : new Grid(lastValue + increment, increment);
+    }
 
-/** Why the sequence cannot be put at this value; null if it can. */
-@Nullable Answer refusalToSet(long value, boolean called) {
+    /** Why the sequence cannot be put at this value; null if it can. */
+    @Nullable Answer refusalToSet(long value, boolean called) {
         if (value < definition.minValue() || value > definition.maxValue()) {
             return SequenceRefusals.outOfBounds("setval", name.name(), value, definition);
         }
         if (accounts != null && !accounts.goOn(value, called)) {
             return AccountAnswers.wouldGoBack(name, accounts.last());
         }
-        return null; }
+        return null;
+    }
 
-/** Puts the sequence at a value that {@link #refusalToSet} allows. */
-Answer.Granted set(long value, boolean called) {
-lastValue = value; isCalled = called; epoch++; return new Answer.Granted(id, value, 1, 0, null);
+    /** Puts the sequence at a value that {@link #refusalToSet} allows. */
+    Answer.Granted set(long value, boolean called) {
+        lastValue = value;
+        isCalled = called;
+        epoch++;
+        return new Answer.Granted(id, value, 1, 0, null);
     }
 
     /** What became of its numbers; null if it keeps no accounts. */
@@ -302,10 +320,18 @@ lastValue = value; isCalled = called; epoch++; return new Answer.Granted(id, val
                 access.owner(),
                 access.grants(),
                 draws == null ? 0 : draws.inLastHour(nowMillis),
-                draws == null ? 0 : draws.inLastDay(nowMillis), holdings()); }
+                draws == null ? 0 : draws.inLastDay(nowMillis),
+                holdings());
+    }
 
-private Holdings holdings() {
-return keyCount == 0 && accounts == null && quota.equals(Quota.DEFAULTS) ? Holdings.NONE : new Holdings(keyCount, accountCount(), accounts == null ? null : accounts.forgotten(), quota);
+    private Holdings holdings() {
+        return keyCount == 0 && accounts == null && quota.equals(Quota.DEFAULTS)
+                ? Holdings.NONE
+                : new Holdings(
+                        keyCount,
+                        accountCount(),
+                        accounts == null ? null : accounts.forgotten(),
+                        quota);
     }
 
     /**

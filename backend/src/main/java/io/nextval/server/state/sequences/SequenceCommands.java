@@ -1,18 +1,14 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.Advance;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SetQuota;
 import io.nextval.server.state.Account;
-import io.nextval.server.state.Holdings;
-import io.nextval.server.state.accounts.Grid;
-import java.util.Objects;
-
-import io.nextval.server.command.Command;
-import io.nextval.server.command.PackedKeys;
-import io.nextval.server.command.Privileges;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.Holdings;
 import io.nextval.server.state.Holds;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.NumbersLeft;
@@ -25,15 +21,14 @@ import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.keys.KeyId;
-import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.accounts.Grid;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * What the clients of a sequencer group ask of its sequences, by PostgreSQL's rules and with its
@@ -198,11 +193,17 @@ public final class SequenceCommands {
             return AccessRefusals.mustOwn(shown(sequence));
         }
         NoticeText loss = loss(sequence, sequence.keyCount(), sequence.accountCount());
-table.remove(sequence, nowMillis);
-return Holds.hold(sequence.blockUntilMillis(), nowMillis, loss == null ? Answers.DONE : new Answer.Done(List.of(loss))); }
+        table.remove(sequence, nowMillis);
+        return Holds.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                loss == null ? Answers.DONE : new Answer.Done(List.of(loss)));
+    }
 
-private @Nullable NoticeText loss(Sequence sequence, long keys, long accounts) {
-return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + '"', keys, accounts) : null;
+    private @Nullable NoticeText loss(Sequence sequence, long keys, long accounts) {
+        return table.stamped()
+                ? Holdings.loss("sequence \"" + sequence.name().name() + '"', keys, accounts)
+                : null;
     }
 
     public Answer alter(Command.AlterSequence command, Caller caller, long nowMillis) {
@@ -252,11 +253,15 @@ return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + 
         if (said && definition.ordered() && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
         }
-        return Holds.hold(sequence.blockUntilMillis(), nowMillis, notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
+        return Holds.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
     }
 
     /** Alters the sequence, and returns the warning about what that has forgotten, if anything. */
-    private @Nullable NoticeText apply(Sequence sequence, Alteration to, boolean restart, long nowMillis) {
+    private @Nullable NoticeText apply(
+            Sequence sequence, Alteration to, boolean restart, long nowMillis) {
         int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
         Sequence altered = sequence.altered(to);
         long accounts = sequence.accountCount() - altered.accountCount();
@@ -264,8 +269,15 @@ return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + 
         boolean expiresKeys =
                 !endsKeys
                         && sequence.keyCount() > 0
-                        && (accounts > 0 || to.definition().keepKeysSeconds() < sequence.definition().keepKeysSeconds());
-        long keys = endsKeys ? sequence.keyCount() : expiresKeys ? table.keys().countKept(sequence.keyHistory(), nowMillis) : 0;
+                        && (accounts > 0
+                                || to.definition().keepKeysSeconds()
+                                        < sequence.definition().keepKeysSeconds());
+        long keys =
+                endsKeys
+                        ? sequence.keyCount()
+                        : expiresKeys
+                                ? table.keys().countKept(sequence.keyHistory(), nowMillis)
+                                : 0;
         if (endsKeys) {
             table.keyOwners().end(altered);
         }
@@ -287,7 +299,8 @@ return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + 
     public Answer setValue(Command.SetValue command, Caller caller, long nowMillis) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
-                sequence -> caller.may(Privileges.UPDATE, sequence.access())
+                sequence ->
+                        caller.may(Privileges.UPDATE, sequence.access())
                                 ? set(sequence, command.value(), command.called(), nowMillis)
                                 : AccessRefusals.denied(shown(sequence)));
     }
@@ -308,22 +321,29 @@ return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + 
             table.keyOwners().end(sequence);
         }
         moved(sequence, before, nowMillis);
-        return Holds.hold(sequence.blockUntilMillis(), nowMillis, loss == null ? set : new Answer.Warned(set, loss));
+        return Holds.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                loss == null ? set : new Answer.Warned(set, loss));
     }
 
     /** Answers with the last value afterwards, or with none if nothing was drawn or skipped yet. */
     public Answer advance(Advance command, Caller caller, long nowMillis) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
-                sequence -> caller.may(Privileges.UPDATE, sequence.access())
+                sequence ->
+                        caller.may(Privileges.UPDATE, sequence.access())
                                 ? advance(sequence, command.value(), command.reason(), nowMillis)
                                 : AccessRefusals.denied(shown(sequence)));
     }
 
     private Answer advance(Sequence sequence, long value, String reason, long nowMillis) {
         SequenceDefinition definition = sequence.definition();
-        if (definition.increment() > 0 ? value > definition.maxValue() : value < definition.minValue()) {
-            return SequenceRefusals.outOfBounds("advance", sequence.name().name(), value, definition);
+        if (definition.increment() > 0
+                ? value > definition.maxValue()
+                : value < definition.minValue()) {
+            return SequenceRefusals.outOfBounds(
+                    "advance", sequence.name().name(), value, definition);
         }
         Grid ahead = sequence.ahead();
         Long last = ahead == null ? null : ahead.upTo(value);
@@ -340,7 +360,9 @@ return table.stamped() ? Holdings.loss("sequence \"" + sequence.name().name() + 
         return Holds.hold(
                 sequence.blockUntilMillis(),
                 nowMillis,
-                sequence.isCalled() ? new Answer.Granted(sequence.id(), sequence.lastValue(), 1, 0, null) : Answers.DONE);
+                sequence.isCalled()
+                        ? new Answer.Granted(sequence.id(), sequence.lastValue(), 1, 0, null)
+                        : Answers.DONE);
     }
 
     /** Moves a sequence for a recovery, which keeps its keys and needs no room. */

@@ -52,7 +52,8 @@ final class SequenceRefusals {
     static Answer outOfBounds(String function, String name, long value, SequenceDefinition d) {
         return Refusals.rejected(
                 "22003",
-                function + ": value "
+                function
+                        + ": value "
                         + value
                         + " is out of bounds for sequence \""
                         + name

@@ -1,14 +1,9 @@
 package io.nextval.server.state.sequences;
 
-import java.util.function.Function;
-
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.DroppedBlocks;
-import io.nextval.server.state.DumpedKeys;
 import io.nextval.server.state.MemoryBudget;
 import io.nextval.server.state.PagedTable;
 import io.nextval.server.state.Refusals;
@@ -19,12 +14,9 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.keys.KeyId;
-import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
-import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +26,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -419,9 +411,9 @@ public final class SequenceTable {
     }
 
     /**
-     * Whether the log had an entry with the wall-clock time. From then on all replicas keep keys for
-     * their accounts, record skipped ranges and apply quotas; earlier entries are applied as the
-     * version that wrote them did. Any thread.
+     * Whether the log had an entry with the wall-clock time. From then on all replicas keep keys
+     * for their accounts, record skipped ranges and apply quotas; earlier entries are applied as
+     * the version that wrote them did. Any thread.
      */
     public boolean stamped() {
         return stamped;

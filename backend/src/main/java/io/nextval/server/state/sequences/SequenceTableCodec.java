@@ -1,12 +1,11 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.state.Quota;
-
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.DefinitionCodec;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.state.DroppedBlocksCodec;
 import io.nextval.server.state.Holds;
+import io.nextval.server.state.Quota;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.SnapshotFormat;
@@ -80,13 +79,21 @@ public final class SequenceTableCodec {
         if (version >= SnapshotFormat.WITH_KEYS) {
             out.writeUnsigned(sequence.keyHistory());
         }
-        if (version >= SnapshotFormat.WITH_BUDGET) { writeQuota(out, sequence.quota()); }
-if (sequence.accounts() != null) { AccountsCodec.writeBefore(out, version, sequence.accounts()); } }
+        if (version >= SnapshotFormat.WITH_BUDGET) {
+            writeQuota(out, sequence.quota());
+        }
+        if (sequence.accounts() != null) {
+            AccountsCodec.writeBefore(out, version, sequence.accounts());
+        }
+    }
 
-private static void writeQuota(ByteWriter out, Quota quota) {
-boolean set = !quota.equals(Quota.DEFAULTS);
-out.writeBoolean(set);
-if (set) { out.writeSigned(quota.keys()); out.writeSigned(quota.accounts()); }
+    private static void writeQuota(ByteWriter out, Quota quota) {
+        boolean set = !quota.equals(Quota.DEFAULTS);
+        out.writeBoolean(set);
+        if (set) {
+            out.writeSigned(quota.keys());
+            out.writeSigned(quota.accounts());
+        }
     }
 
     /** What comes behind them. */
@@ -182,11 +189,18 @@ if (set) { out.writeSigned(quota.keys()); out.writeSigned(quota.accounts()); }
                         "a history of keys of two sequences,");
             }
             if (version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("has a quota")) {
-Quota quota = new Quota(in.readSigned("quota of keys"), in.readSigned("quota of accounts"));
-in.require(Math.min(quota.keys(), quota.accounts()) >= Quota.DEFAULT && !quota.equals(Quota.DEFAULTS), "an impossible quota,");
-sequence.setQuota(quota);
-}
-if (sequence.accounts() != null) { readAccounts(sequence, version); }
+                Quota quota =
+                        new Quota(
+                                in.readSigned("quota of keys"), in.readSigned("quota of accounts"));
+                in.require(
+                        Math.min(quota.keys(), quota.accounts()) >= Quota.DEFAULT
+                                && !quota.equals(Quota.DEFAULTS),
+                        "an impossible quota,");
+                sequence.setQuota(quota);
+            }
+            if (sequence.accounts() != null) {
+                readAccounts(sequence, version);
+            }
         }
     }
 

@@ -5,8 +5,10 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.Grid;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * Records in a sequence's accounts that it is moved past some numbers. Stateless; the applying
@@ -16,7 +18,8 @@ final class Skips {
     private Skips() {}
 
     /** The range that a move to this position skips; null if there is none to record. */
-    static @Nullable Account range(SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
+    static @Nullable Account range(
+            SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Grid ahead = sequence.ahead();
         if (sequence.accounts() == null || ahead == null || !table.stamped()) {
             return null;
@@ -25,11 +28,17 @@ final class Skips {
         AccountBook book = table.accountBook();
         return last == null
                 ? null
-                : Account.skipped(ahead.origin(), new Account.Span(last, ahead.step()), book.wallMillis(), book.user(), reason);
+                : Account.skipped(
+                        ahead.origin(),
+                        new Account.Span(last, ahead.step()),
+                        book.wallMillis(),
+                        book.user(),
+                        reason);
     }
 
     /** Records the range, or says why there is no room for it. */
-    static @Nullable Answer record(SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
+    static @Nullable Answer record(
+            SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Account range = range(table, sequence, value, called, reason);
         if (range == null) {
             return null;
@@ -41,9 +50,14 @@ final class Skips {
         return refusal;
     }
 
-    /** As {@link #record}; but before the first account, setval and RESTART only choose the start. */
-    static @Nullable Answer recordIfBegun(SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
+    /**
+     * As {@link #record}; but before the first account, setval and RESTART only choose the start.
+     */
+    static @Nullable Answer recordIfBegun(
+            SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Accounts accounts = sequence.accounts();
-        return accounts == null || accounts.last() == null ? null : record(table, sequence, value, called, reason);
+        return accounts == null || accounts.last() == null
+                ? null
+                : record(table, sequence, value, called, reason);
     }
 }

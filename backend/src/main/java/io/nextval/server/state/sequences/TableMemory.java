@@ -46,12 +46,16 @@ public final class TableMemory {
     }
 
     /** The same once the group has got the memory that is free in the cluster. */
-boolean hasRoomEventually(long more) { return more <= freeBytes(); }
+    boolean hasRoomEventually(long more) {
+        return more <= freeBytes();
+    }
 
-/** What no group of the cluster uses of the budget; below 0 beyond it. */
-long freeBytes() { return budget.ceilingBytes() - dataBytes(); }
+    /** What no group of the cluster uses of the budget; below 0 beyond it. */
+    long freeBytes() {
+        return budget.ceilingBytes() - dataBytes();
+    }
 
-boolean isWithinBudget() {
+    boolean isWithinBudget() {
         return dataBytes() <= budget.dataBytes();
     }
 

@@ -1,11 +1,9 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.state.SnapshotFormat;
-import java.util.Arrays;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.Account;
+import io.nextval.server.state.SnapshotFormat;
 import io.nextval.server.state.SnapshotFormatException;
 import io.nextval.server.state.accounts.Accounts.Ending;
 import io.nextval.wire.codec.ByteReader;
@@ -20,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -46,7 +45,7 @@ class AccountsTest {
         long now = 1_000_000;
         for (int i = 0; i < 400; i++) {
             now += random.nextInt(-10, 50);
-book.at(now);
+            book.at(now);
             book.askedBy(random.nextInt(3) == 0 ? USER : 0);
             int does = random.nextInt(100);
             if (does < 30) {
@@ -101,7 +100,9 @@ book.at(now);
         int size = 3_000;
         AccountBook book = new AccountBook(1 + random.nextInt(4));
         Accounts accounts = new Accounts(step < 0);
-        accounts.put(Account.skipped(0, new Account.Span((size - 1) * step, step), 5, USER, "lost"), book);
+        accounts.put(
+                Account.skipped(0, new Account.Span((size - 1) * step, step), 5, USER, "lost"),
+                book);
         Account.State[] model = new Account.State[size];
         Arrays.fill(model, Account.State.SKIPPED);
         List<Taken> taken = new ArrayList<>();
@@ -115,11 +116,20 @@ book.at(now);
             }
             model[at] = open ? Account.State.OPEN : Account.State.SETTLED;
             if (random.nextInt(500) == 0) {
-                taken.add(new Taken(accounts, all(accounts.between(Long.MIN_VALUE, Long.MAX_VALUE, false, false))));
+                taken.add(
+                        new Taken(
+                                accounts,
+                                all(
+                                        accounts.between(
+                                                Long.MIN_VALUE, Long.MAX_VALUE, false, false))));
                 accounts = accounts.copy();
             }
             int firstOpen = Arrays.asList(model).indexOf(Account.State.OPEN);
-            assertThat(accounts.settled()).isEqualTo(firstOpen == 0 ? null : (Long) (((firstOpen < 0 ? size : firstOpen) - 1) * step));
+            assertThat(accounts.settled())
+                    .isEqualTo(
+                            firstOpen == 0
+                                    ? null
+                                    : (Long) (((firstOpen < 0 ? size : firstOpen) - 1) * step));
         }
 
         Accounts restored = restore(snapshot(accounts), step < 0, new AccountBook());
@@ -131,10 +141,16 @@ book.at(now);
         }
         assertThat(states).isEqualTo(List.of(model));
         assertThat(accounts.count()).isEqualTo(rows.size());
-        assertThat(book.heapBytes()).isEqualTo(rows.stream().mapToLong(Accounts::heapBytesOf).sum());
-        assertThat(accounts.pageCount()).isLessThanOrEqualTo(2 + rows.size() / (AccountPage.ACCOUNTS_MAX / 2));
+        assertThat(book.heapBytes())
+                .isEqualTo(rows.stream().mapToLong(Accounts::heapBytesOf).sum());
+        assertThat(accounts.pageCount())
+                .isLessThanOrEqualTo(2 + rows.size() / (AccountPage.ACCOUNTS_MAX / 2));
         for (Taken earlier : taken) {
-            assertThat(all(earlier.accounts().between(Long.MIN_VALUE, Long.MAX_VALUE, false, false))).isEqualTo(earlier.expected());
+            assertThat(
+                            all(
+                                    earlier.accounts()
+                                            .between(Long.MIN_VALUE, Long.MAX_VALUE, false, false)))
+                    .isEqualTo(earlier.expected());
         }
     }
 
@@ -214,8 +230,7 @@ book.at(now);
         return out.toByteArray();
     }
 
-    private static Accounts restore(
-            byte[] snapshot, boolean downwards, AccountBook book) {
+    private static Accounts restore(byte[] snapshot, boolean downwards, AccountBook book) {
         ByteReader in = new ByteReader(ByteBuffer.wrap(snapshot), SnapshotFormatException::new);
         return AccountsCodec.read(in, SnapshotFormat.WITH_BUDGET, downwards, book);
     }
@@ -230,7 +245,10 @@ book.at(now);
         int count = 100_000;
         for (int number = 1; number <= count; number++) {
             now += random.nextLong(60_000);
-            book.at(now); accounts.drawn(number, 1, 1, "order " + (number + random.nextInt(3)), book); book.at(now + random.nextLong(5_000)); accounts.end(number, null, book);
+            book.at(now);
+            accounts.drawn(number, 1, 1, "order " + (number + random.nextInt(3)), book);
+            book.at(now + random.nextLong(5_000));
+            accounts.end(number, null, book);
         }
         long each = snapshot(accounts).length / count;
         assertThat(each).isLessThanOrEqualTo(11);

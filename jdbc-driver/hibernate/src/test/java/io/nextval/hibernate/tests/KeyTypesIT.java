@@ -196,7 +196,7 @@ final class KeyTypesIT {
                 .singleElement()
                 .asString()
                 .startsWith("WARNING")
-                .contains("Note.number", "void", "01NV2")
+                .contains("Note.number", "void", "01NV3")
                 .doesNotContain("\n");
     }
 

@@ -555,11 +555,11 @@ final class PostgresIT {
                         connection.prepareStatement("SELECT number_for('orders', ?)")) {
             statement.execute(literal);
             assertThat((Throwable) statement.getWarnings())
-                    .hasFieldOrPropertyWithValue("SQLState", "01NV2");
+                    .hasFieldOrPropertyWithValue("SQLState", "01NV3");
             ask.setObject(1, id);
             assertThat(Numbers.of(ask.executeQuery())).containsExactly(1L);
             assertThat((Throwable) ask.getWarnings())
-                    .hasFieldOrPropertyWithValue("SQLState", "01NV2");
+                    .hasFieldOrPropertyWithValue("SQLState", "01NV3");
 
             ask.setBytes(1, new byte[] {1});
             ask.addBatch();
@@ -568,7 +568,7 @@ final class PostgresIT {
             ask.executeBatch();
             assertThat(Numbers.of(ask.getGeneratedKeys())).containsExactly(2L, 1L);
             assertThat((Throwable) ask.getWarnings())
-                    .hasFieldOrPropertyWithValue("SQLState", "01NV2");
+                    .hasFieldOrPropertyWithValue("SQLState", "01NV3");
         }
     }
 }
