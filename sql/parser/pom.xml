@@ -183,6 +183,20 @@
                 <replace file="${codegen.directory}/templates/Parser.jj"
                          token="&lt;CARET&gt; { return SqlStdOperatorTable.BITXOR_OPERATOR; }"
                          value="&lt;CARET&gt; { return new SqlBinaryOperator(&quot;^&quot;, SqlKind.BITXOR, 70, true, null, null, null); }" />
+                <!-- Literals of dates and intervals, EXTRACT and date_trunc have PostgreSQL's forms. -->
+                <replace file="${codegen.directory}/templates/Parser.jj" failOnNoReplacements="true"
+                         token="e = LiteralOrIntervalExpression()"
+                         value="e = TimeLiteral() | LOOKAHEAD(2) e = LiteralOrIntervalExpression()" />
+                <replaceregexp file="${codegen.directory}/templates/Parser.jj"
+                               match="(&lt;EXTRACT&gt; \{ s = span\(\); \}\s+&lt;LPAREN&gt; unit = )TimeUnitOrName"
+                               replace="\1ExtractField" />
+                <replaceregexp file="${codegen.directory}/templates/Parser.jj"
+                               match="node = DateTruncFunctionCall\(\) \{ return node; \}\s+\|"
+                               replace="" />
+                <!-- interval is a data type here, so CAST needs no alternative for it. -->
+                <replaceregexp file="${codegen.directory}/templates/Parser.jj" flags="g"
+                               match="\|\s+(LOOKAHEAD\(2\)\s+)?&lt;INTERVAL&gt; e = IntervalQualifier\(\) \{ args.add\(e\); \}"
+                               replace="" />
                 <!-- text[] is text ARRAY. -->
                 <replaceregexp file="${codegen.directory}/templates/Parser.jj"
                                match="(\(\s+)(typeName = CollectionsTypeName\(typeName\))"

@@ -2,6 +2,7 @@ package io.nextval.wire;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -40,7 +41,7 @@ public final class ValueText {
             String offset = time.getOffset().getTotalSeconds() == 0 ? "+00" : offset(time);
             return LOCAL.format(time) + offset;
         }
-        return value.toString();
+        return value instanceof LocalDateTime local ? LOCAL.format(local) : value.toString();
     }
 
     private static String offset(OffsetDateTime time) {

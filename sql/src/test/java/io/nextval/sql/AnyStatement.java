@@ -347,7 +347,13 @@ final class AnyStatement {
                                         "text",
                                         "bool",
                                         "timestamptz"))
-                        .as(Expression.Cast::new);
+                        .as(Expression.Cast::new)
+                        // A constant timestamp is read as a Query.
+                        .filter(
+                                cast ->
+                                        !(cast.operand() instanceof Expression.Literal)
+                                                || !cast.typeName().equals("timestamptz"))
+                        .map(Expression.class::cast);
         return Arbitraries.oneOf(
                 simple,
                 casts,

@@ -4,6 +4,7 @@ import io.nextval.server.catalog.function.ScalarFunctions;
 import io.nextval.server.catalog.run.Execution;
 import io.nextval.server.catalog.run.SessionInfo;
 import io.nextval.server.catalog.run.Snapshot;
+import io.nextval.server.catalog.time.TimeCasts;
 import io.nextval.server.catalog.value.Budget;
 import io.nextval.server.catalog.value.QueryCasts;
 import io.nextval.server.catalog.value.QueryException;
@@ -96,7 +97,7 @@ final class ConstantSelect {
             }
             return run.parameter(parameter.index() - 1);
         } else if (expression instanceof Expression.Cast cast) {
-            return QueryCasts.cast(value(cast.operand(), run), cast.typeName());
+            return TimeCasts.cast(value(cast.operand(), run), cast.typeName(), run.clock());
         } else if (expression instanceof Expression.SessionValue value) {
             return ScalarFunctions.ofSession(value.name(), run);
         }

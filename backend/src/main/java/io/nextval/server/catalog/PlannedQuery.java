@@ -3,7 +3,8 @@ package io.nextval.server.catalog;
 import io.nextval.server.catalog.run.Execution;
 import io.nextval.server.catalog.run.Operator;
 import io.nextval.server.catalog.run.SequenceChoice;
-import io.nextval.server.catalog.value.QueryCasts;
+import io.nextval.server.catalog.time.SessionClock;
+import io.nextval.server.catalog.time.TimeCasts;
 import io.nextval.server.catalog.value.QueryException;
 import io.nextval.server.catalog.value.Types;
 import io.nextval.server.catalog.view.CatalogView;
@@ -133,13 +134,13 @@ record PlannedQuery(
     }
 
     /** Parameters as the types that the query gives them. */
-    List<@Nullable Object> typed(List<@Nullable Object> values) {
+    List<@Nullable Object> typed(List<@Nullable Object> values, SessionClock clock) {
         if (values.size() < parameters.size()) {
             throw new QueryException("07001", "no value for parameter " + (values.size() + 1));
         }
         List<@Nullable Object> typed = new ArrayList<>();
         for (int i = 0; i < parameters.size(); i++) {
-            typed.add(QueryCasts.cast(values.get(i), Types.sentNameOf(parameters.get(i))));
+            typed.add(TimeCasts.cast(values.get(i), Types.sentNameOf(parameters.get(i)), clock));
         }
         return typed;
     }

@@ -8,6 +8,8 @@ import io.nextval.server.catalog.run.SequenceChoice;
 import io.nextval.server.catalog.run.SequenceRow;
 import io.nextval.server.catalog.run.SessionInfo;
 import io.nextval.server.catalog.run.Snapshot;
+import io.nextval.server.catalog.time.SessionClock;
+import io.nextval.server.catalog.time.TimeCasts;
 import io.nextval.server.catalog.value.Budget;
 import io.nextval.server.catalog.value.NamedOid;
 import io.nextval.server.catalog.value.QueryException;
@@ -27,11 +29,13 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Query;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
+import io.nextval.wire.program.ResultColumn;
 
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -96,7 +100,8 @@ final class QueryEngine {
             return CompletableFuture.failedFuture(e);
         }
         try {
-            List<@Nullable Object> typed = plan.typed(parameters);
+            List<@Nullable Object> typed =
+                    plan.typed(parameters, new SessionClock(session.zone(), now()));
             Execution before = run(typed, session, Snapshot.EMPTY);
             Set<QualifiedName> names = plan.sequences(before);
             SequenceChoice choice = names == null ? plan.choice(before) : SequenceChoice.ALL;
@@ -130,7 +135,11 @@ final class QueryEngine {
                 session,
                 snapshot,
                 new Budget(QueryLimits.RUN_MILLIS_MAX, QueryLimits.HELD_BYTES_MAX),
-                clock.instant().truncatedTo(ChronoUnit.MICROS));
+                now());
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MICROS);
     }
 
     private record Observed(ClusterReport figures, List<Event> events) {}
@@ -229,15 +238,20 @@ final class QueryEngine {
             }
             List<@Nullable Object> values = new ArrayList<>(row.length);
             for (Object value : row) {
-                boolean shown = plan.columns().get(values.size()).typeName().equals("text");
-                values.add(
-                        value instanceof NamedOid named
-                                ? shown ? named.name() : (Object) named.oid()
-                                : value);
+                values.add(sent(value, plan.columns().get(values.size()), run));
             }
             rows.add(values);
         }
         return rows;
+    }
+
+    /** Dates, timestamps without a zone and intervals travel as texts, which every driver reads. */
+    private static @Nullable Object sent(
+            @Nullable Object value, ResultColumn column, Execution run) {
+        if (value instanceof NamedOid named) {
+            return column.typeName().equals("text") ? named.name() : (Object) named.oid();
+        }
+        return value instanceof Instant ? value : TimeCasts.shown(value, run.clock());
     }
 
     private static QueryException tooLarge(String limit) {

@@ -7,8 +7,8 @@
  * <p>The way of a query: {@code plan} has Calcite resolve names and types and turn it into
  * relational algebra; {@code operator} makes operators of ours of that; the engine reads what the
  * plan scans, on no thread; then the operators run over those rows. Below them are {@code
- * function}, {@code view}, {@code run}, {@code pattern} and {@code value}, each using only those
- * after it.
+ * function}, {@code view}, {@code run}, {@code pattern}, {@code time} and {@code value}, each using
+ * only those after it.
  *
  * <p>Any user can send any query, so each has a limit on its time, its rows and its memory ({@code
  * QueryLimits}), nothing is compiled at run time, and what a user may not see must not be in the

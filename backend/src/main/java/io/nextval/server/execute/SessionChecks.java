@@ -1,5 +1,6 @@
 package io.nextval.server.execute;
 
+import io.nextval.server.catalog.time.Zones;
 import io.nextval.server.config.Nearest;
 import io.nextval.sql.SqlException;
 import io.nextval.wire.program.SessionVariable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -149,6 +151,15 @@ final class SessionChecks {
     }
 
     private static String zone(String name, String value) throws SqlException {
+        // In PostgreSQL GMT-2 is two hours east, and its JDBC driver names a JVM's zone that way.
+        if (value.trim().matches("(?i)(utc|gmt)[+-][0-9:]+")
+                && Zones.find(value.trim()) instanceof ZoneOffset offset) {
+            int seconds = offset.getTotalSeconds();
+            String named = String.format(Locale.ROOT, "Etc/GMT%+d", -seconds / 3_600);
+            return seconds % 3_600 == 0 && ZoneId.getAvailableZoneIds().contains(named)
+                    ? named
+                    : offset.getId();
+        }
         try {
             return ZoneId.of(value.trim()).getId();
         } catch (DateTimeException e) {

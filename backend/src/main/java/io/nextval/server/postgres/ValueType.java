@@ -2,6 +2,7 @@ package io.nextval.server.postgres;
 
 import io.netty.buffer.ByteBuf;
 import io.nextval.jdbc.values.Casts;
+import io.nextval.jdbc.values.ColumnType;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.wire.ValueText;
@@ -30,6 +31,9 @@ enum ValueType {
     INT4(23, 4),
     TEXT(25, -1),
     FLOAT8(701, 8),
+    DATE(1082, 4),
+    TIMESTAMP(1114, 8),
+    INTERVAL(1186, 16),
     TIMESTAMPTZ(1184, 8),
     NUMERIC(1700, -1),
 
@@ -41,7 +45,6 @@ enum ValueType {
     UNKNOWN(705, -2),
     BPCHAR(1042, -1),
     VARCHAR(1043, -1),
-    TIMESTAMP(1114, 8),
     REGCLASS(2205, 4),
     UUID(2950, 16);
 
@@ -67,6 +70,9 @@ enum ValueType {
             case "numeric" -> NUMERIC;
             case "float8" -> FLOAT8;
             case "timestamptz" -> TIMESTAMPTZ;
+            case "date" -> DATE;
+            case "timestamp" -> TIMESTAMP;
+            case "interval" -> INTERVAL;
             case "bool" -> BOOL;
             default -> TEXT;
         };
@@ -109,7 +115,9 @@ enum ValueType {
         }
         int start = out.writerIndex();
         out.writeInt(0);
-        if (binary) {
+        if (binary && (this == DATE || this == TIMESTAMP || this == INTERVAL)) {
+            BinaryTimes.write(out, ColumnType.valueOf(name()).read(value));
+        } else if (binary) {
             writeBinary(out, Casts.to(value, name().toLowerCase(Locale.ROOT), zone), zone);
         } else {
             out.writeCharSequence(text(value, zone), StandardCharsets.UTF_8);
@@ -179,12 +187,15 @@ enum ValueType {
             case FLOAT4 -> Double.valueOf(Float.toString(in.getFloat()));
             case FLOAT8 -> in.getDouble();
             case NUMERIC -> BinaryNumeric.read(in);
+            case DATE -> BinaryTimes.readDate(in);
+            case INTERVAL -> BinaryTimes.readInterval(in);
             case TIMESTAMPTZ -> instant(in.getLong());
             case TIMESTAMP ->
                     instant(in.getLong())
                             .atOffset(ZoneOffset.UTC)
                             .toLocalDateTime()
                             .atZone(zone)
+                            .withLaterOffsetAtOverlap()
                             .toInstant();
             case TEXT, NAME, UNKNOWN, BPCHAR, VARCHAR -> FrontendReader.utf8(bytes);
         };

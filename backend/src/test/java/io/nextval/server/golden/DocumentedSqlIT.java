@@ -19,10 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs every {@code sql} block of docs/sql.md, from the first to the last, in one session. A
- * comment behind a statement says what comes of it, and is checked: {@code -- 1, 2} is the values
- * of the first row, {@code -- 3 rows} how many there are, {@code -- ERROR 42P01} the SQLSTATE,
- * {@code -- WARNING 01000} that of a warning. Without one the statement must succeed.
+ * Runs every {@code sql} block of docs/sql.md and docs/dates.md, from the first to the last, in one
+ * session. A comment behind a statement says what comes of it, and is checked: {@code -- 1, 2} is
+ * the values of the first row, {@code -- 3 rows} how many there are, {@code -- ERROR 42P01} the
+ * SQLSTATE, {@code -- WARNING 01000} that of a warning. Without one the statement must succeed.
  */
 @Timeout(60)
 class DocumentedSqlIT {
@@ -41,7 +41,10 @@ class DocumentedSqlIT {
         int statements = 0;
         try (Connection connection =
                 DriverManager.getConnection("jdbc:nextval:mem:DocumentedSql")) {
-            for (Example example : examples(Files.readString(PAGE))) {
+            for (Example example :
+                    examples(
+                            Files.readString(PAGE.resolveSibling("dates.md"))
+                                    + Files.readString(PAGE))) {
                 statements++;
                 String actual = outcome(connection, example);
                 if (!actual.equals(example.said())) {

@@ -59,6 +59,11 @@ final class PostgresNode implements AutoCloseable {
                 "jdbc:postgresql://localhost:" + port() + "/nextval" + options, properties);
     }
 
+    /** By Nextval's driver, without a login. */
+    Connection connectByOwnDriver() throws SQLException {
+        return DriverManager.getConnection("jdbc:nextval://" + node.clientAddress() + "/");
+    }
+
     @Override
     public void close() {
         node.close();

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.nextval.wire.ValueText;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.math.BigDecimal;
@@ -87,5 +90,21 @@ final class ValueTypeTest {
                                         false,
                                         ZoneOffset.UTC))
                 .hasMessageContaining("invalid input syntax for type bigint");
+    }
+
+    /** The bytes are those of date_send, timestamp_send and interval_send in PostgreSQL. */
+    @ParameterizedTest
+    @CsvSource({
+        "DATE, 1999-12-31, ffffffff",
+        "TIMESTAMP, 2000-01-01 00:00:01.5, 000000000016e360",
+        "INTERVAL, 1 year 2 mons 3 days -00:00:01, fffffffffff0bdc0000000030000000e"
+    })
+    void writesAndReadsDatesInBinary(ValueType type, String text, String hex) throws SQLException {
+        ByteBuf out = Unpooled.buffer();
+        type.write(out, text, true, ZoneOffset.UTC);
+        assertThat(ByteBufUtil.hexDump(out.skipBytes(Integer.BYTES))).isEqualTo(hex);
+        Object read =
+                ValueType.read(HexFormat.of().parseHex(hex), type.oid(), true, ZoneOffset.UTC);
+        assertThat(ValueText.of(read, ZoneOffset.UTC)).startsWith(text);
     }
 }

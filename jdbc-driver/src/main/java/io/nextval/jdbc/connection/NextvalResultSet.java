@@ -29,6 +29,8 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -184,12 +186,12 @@ public final class NextvalResultSet extends LabelledResultSet {
     }
 
     /**
-     * A Long for int8, an Integer for int4 and int2, a BigDecimal, Double, OffsetDateTime, String
-     * or Boolean.
+     * A Long for int8, an Integer for int4 and int2, a BigDecimal, Double, OffsetDateTime, Date,
+     * Timestamp, Boolean or String, which an interval is too.
      */
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
-        Object value = checkedValue(column);
+        Object value = typedValue(column);
         return value == null ? null : plain(value, column);
     }
 
@@ -206,6 +208,9 @@ public final class NextvalResultSet extends LabelledResultSet {
         return switch (ColumnType.of(columns.get(column - 1).typeName())) {
             case INT2, INT4 -> Conversions.to(value, Integer.class, zone());
             case TIMESTAMPTZ -> Conversions.to(value, OffsetDateTime.class, zone());
+            case DATE -> Conversions.to(value, Date.class, zone());
+            case TIMESTAMP -> Conversions.to(value, Timestamp.class, zone());
+            case INTERVAL -> value.toString();
             default -> value;
         };
     }
@@ -254,15 +259,17 @@ public final class NextvalResultSet extends LabelledResultSet {
 
     @Override
     public @Nullable Timestamp getTimestamp(int column) throws SQLException {
-        Object value = checkedValue(column);
-        return value == null ? null : Timestamp.from(Conversions.toInstant(value, zone()));
+        return getObject(column, Timestamp.class);
     }
 
-    /** A timestamptz is a point in time, so the calendar's zone has no say. */
+    /** The calendar's zone is that of a date or timestamp; a timestamptz is a point in time. */
     @Override
     public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar)
             throws SQLException {
-        return getTimestamp(column);
+        Object value = typedValue(column);
+        return calendar != null && (value instanceof LocalDate || value instanceof LocalDateTime)
+                ? Timestamp.from(Conversions.toInstant(value, zone(calendar)))
+                : getTimestamp(column);
     }
 
     @Override
@@ -270,7 +277,7 @@ public final class NextvalResultSet extends LabelledResultSet {
         if (type == null) {
             throw Errors.missing("the class to convert to");
         }
-        Object value = checkedValue(column);
+        Object value = typedValue(column);
         if (value == null) {
             return null;
         }
@@ -431,6 +438,11 @@ public final class NextvalResultSet extends LabelledResultSet {
     private @Nullable Object checkedValue(int column) throws SQLException {
         checkCell(column);
         return value(column);
+    }
+
+    private @Nullable Object typedValue(int column) throws SQLException {
+        Object value = checkedValue(column);
+        return value == null ? null : ColumnType.of(columns.get(column - 1).typeName()).read(value);
     }
 
     private ZoneId zone(@Nullable Calendar calendar) {

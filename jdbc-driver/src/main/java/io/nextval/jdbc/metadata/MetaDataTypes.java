@@ -13,7 +13,18 @@ import java.util.List;
 /** Types and columns as DatabaseMetaData tells of them. Stateless. */
 final class MetaDataTypes {
     private static final List<String> NAMES =
-            List.of("bool", "int8", "numeric", "int4", "int2", "float8", "text", "timestamptz");
+            List.of(
+                    "bool",
+                    "int8",
+                    "numeric",
+                    "int4",
+                    "int2",
+                    "float8",
+                    "text",
+                    "date",
+                    "timestamp",
+                    "interval",
+                    "timestamptz");
 
     private static final long DECIMAL = 10;
 
@@ -29,7 +40,7 @@ final class MetaDataTypes {
 
     private static List<@Nullable Object> type(String name) {
         ColumnType type = ColumnType.of(name);
-        boolean quoted = type == ColumnType.TEXT || type == ColumnType.TIMESTAMPTZ;
+        boolean quoted = !type.signed && type != ColumnType.BOOL;
         return row(
                 name,
                 (long) type.jdbcType,

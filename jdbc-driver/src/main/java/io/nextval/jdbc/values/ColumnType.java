@@ -1,8 +1,17 @@
 package io.nextval.jdbc.values;
 
+import io.nextval.wire.IntervalValue;
+
 import java.math.BigDecimal;
+import java.sql.Date;
+import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Locale;
 
 /** The types that columns have, by the names that servers send. */
 public enum ColumnType {
@@ -12,6 +21,9 @@ public enum ColumnType {
     NUMERIC(Types.NUMERIC, BigDecimal.class, 0, 1_003, true),
     FLOAT8(Types.DOUBLE, Double.class, 17, 25, true),
     TIMESTAMPTZ(Types.TIMESTAMP_WITH_TIMEZONE, OffsetDateTime.class, 35, 35, false),
+    DATE(Types.DATE, Date.class, 10, 10, false),
+    TIMESTAMP(Types.TIMESTAMP, Timestamp.class, 26, 26, false),
+    INTERVAL(Types.OTHER, String.class, 67, 67, false),
     BOOL(Types.BIT, Boolean.class, 1, 1, false),
     TEXT(Types.VARCHAR, String.class, 0, Integer.MAX_VALUE, false);
 
@@ -38,8 +50,33 @@ public enum ColumnType {
             case "numeric" -> NUMERIC;
             case "float8" -> FLOAT8;
             case "timestamptz" -> TIMESTAMPTZ;
+            case "date" -> DATE;
+            case "timestamp" -> TIMESTAMP;
+            case "interval" -> INTERVAL;
             case "bool" -> BOOL;
             default -> TEXT;
         };
+    }
+
+    /** A date, timestamp or interval travels as its text: returns the value that it stands for. */
+    public Object read(Object sent) throws SQLException {
+        if (!(sent instanceof String text)) {
+            return sent;
+        }
+        Object value =
+                switch (this) {
+                    case DATE, TIMESTAMP -> {
+                        Instant time = Texts.instant(text, ZoneOffset.UTC);
+                        LocalDateTime local =
+                                time == null ? null : LocalDateTime.ofInstant(time, ZoneOffset.UTC);
+                        yield local != null && this == DATE ? local.toLocalDate() : local;
+                    }
+                    case INTERVAL -> IntervalValue.parse(text);
+                    default -> text;
+                };
+        if (value == null) {
+            throw Errors.badConversion(text, name().toLowerCase(Locale.ROOT));
+        }
+        return value;
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.jdbc.values;
 
+import io.nextval.wire.IntervalValue;
 import io.nextval.wire.ValueText;
 import io.nextval.wire.WireLimits;
 
@@ -11,14 +12,18 @@ import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
+import java.time.Period;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /** From the values that columns and parameters have to the types that callers ask for. */
@@ -180,6 +185,22 @@ public final class Conversions {
     @SuppressWarnings("JavaUtilDate") // callers may ask for one
     private static @Nullable Object time(Object value, Class<?> type, ZoneId zone)
             throws SQLException {
+        if (value instanceof IntervalValue interval) {
+            return length(interval, type);
+        }
+        if (value instanceof LocalDate day) {
+            return time(day.atStartOfDay(), type, zone);
+        }
+        if (value instanceof LocalDateTime local) {
+            // No zone is involved in these, so daylight saving cannot move them.
+            if (type == Timestamp.class) {
+                return Timestamp.valueOf(local);
+            } else if (type == LocalDateTime.class
+                    || type == LocalTime.class
+                    || type == Time.class) {
+                return time(local.toInstant(ZoneOffset.UTC), type, ZoneOffset.UTC);
+            }
+        }
         if (type == Instant.class) {
             return toInstant(value, zone);
         } else if (type == OffsetDateTime.class) {
@@ -204,6 +225,19 @@ public final class Conversions {
         return type == Time.class
                 ? Time.valueOf(toInstant(value, zone).atZone(zone).toLocalTime())
                 : null;
+    }
+
+    /** A Duration has no months and counts 24 hours for a day; a Period has no time. */
+    private static @Nullable Object length(IntervalValue interval, Class<?> type)
+            throws SQLException {
+        if (type == Duration.class && interval.months() == 0) {
+            return Duration.ofDays(interval.days()).plus(interval.micros(), ChronoUnit.MICROS);
+        } else if (type == Period.class && interval.micros() == 0) {
+            return Period.of(interval.months() / 12, interval.months() % 12, interval.days());
+        } else if (type == Duration.class || type == Period.class) {
+            throw Errors.badConversion(interval, type.getSimpleName());
+        }
+        return null;
     }
 
     private static @Nullable Object text(Object value, Class<?> type, ZoneId zone)

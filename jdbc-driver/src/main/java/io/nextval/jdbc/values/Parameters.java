@@ -14,10 +14,12 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
@@ -66,6 +68,9 @@ public final class Parameters {
         }
         if (value instanceof byte[] bytes) {
             return text(bytes);
+        }
+        if (value instanceof Duration || value instanceof Period) {
+            return value.toString(); // ISO 8601, which the server reads as an interval
         }
         return time(value, zone);
     }
@@ -157,7 +162,7 @@ public final class Parameters {
             return time.toInstant();
         }
         if (value instanceof LocalDateTime time) {
-            return time.atZone(zone).toInstant();
+            return time.atZone(zone).withLaterOffsetAtOverlap().toInstant();
         }
         if (value instanceof LocalDate day) {
             return day.atStartOfDay(zone).toInstant();

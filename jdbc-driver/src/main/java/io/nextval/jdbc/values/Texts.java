@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 
@@ -22,7 +23,8 @@ public final class Texts {
                     .appendPattern("uuuu-MM-dd[[' ']['T']HH:mm[:ss]")
                     .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
                     .appendPattern("[ ][XXX][X]]")
-                    .toFormatter(java.util.Locale.ROOT);
+                    .toFormatter(java.util.Locale.ROOT)
+                    .withResolverStyle(ResolverStyle.STRICT);
 
     private Texts() {}
 
@@ -45,7 +47,7 @@ public final class Texts {
             }
             LocalDateTime local =
                     read instanceof LocalDate day ? day.atStartOfDay() : LocalDateTime.from(read);
-            return local.atZone(zone).toInstant();
+            return local.atZone(zone).withLaterOffsetAtOverlap().toInstant();
         } catch (DateTimeException e) {
             return null;
         }

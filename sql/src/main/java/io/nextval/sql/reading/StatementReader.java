@@ -6,6 +6,7 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.Explain;
+import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SessionAction.Kind;
@@ -198,7 +199,11 @@ public final class StatementReader {
         }
         boolean sequences = SequenceCalls.isIn(tree);
         try {
-            return select(tree);
+            Select select = select(tree);
+            if (sequences
+                    || select.items().stream().noneMatch(item -> readsTime(item.expression()))) {
+                return select;
+            }
         } catch (SqlException e) {
             if (!e.sqlState().equals(SqlState.FEATURE_NOT_SUPPORTED)) {
                 throw e;
@@ -211,6 +216,14 @@ public final class StatementReader {
         }
         QueryTree.prepare(tree, source);
         return new Query(source.queryText(), source.parameterCount());
+    }
+
+    /** The server reads more forms of a timestamp's text than the driver does. */
+    private static boolean readsTime(Expression expression) {
+        return expression instanceof Expression.Cast cast
+                && (cast.operand() instanceof Expression.Literal
+                        ? cast.typeName().equals("timestamptz")
+                        : readsTime(cast.operand()));
     }
 
     private Select select(SqlNode tree) throws SqlException {

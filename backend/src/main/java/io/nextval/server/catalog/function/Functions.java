@@ -1,6 +1,9 @@
 package io.nextval.server.catalog.function;
 
 import io.nextval.server.catalog.pattern.RegexFunctions;
+import io.nextval.server.catalog.time.TimeRoutines;
+import io.nextval.server.catalog.value.QueryException;
+import io.nextval.server.catalog.value.SqlStates;
 import io.nextval.server.catalog.value.Types;
 import io.nextval.server.config.Nearest;
 
@@ -49,6 +52,12 @@ public final class Functions implements SqlOperatorTable {
     /** {@code ARRAY(SELECT …)}, of what array_agg has collected; nobody can write this name. */
     public static final String ARRAY_OF_QUERY = "array()";
 
+    /** {@code array[index]}; nobody can write this name. */
+    public static final String ELEMENT = "[]";
+
+    /** What to do without the type {@code time}. */
+    public static final String TIME_OF_DAY_HINT = "to_char(x, 'HH24:MI:SS') gives the time of day";
+
     /** Pools call it; there are no locks that a session could have left. */
     static final String NO_LOCKS = "pg_advisory_unlock_all";
 
@@ -70,7 +79,6 @@ public final class Functions implements SqlOperatorTable {
                         SqlStdOperatorTable.COUNT,
                         SqlStdOperatorTable.CURRENT_CATALOG,
                         SqlStdOperatorTable.CURRENT_SCHEMA,
-                        SqlStdOperatorTable.CURRENT_TIMESTAMP,
                         SqlStdOperatorTable.CURRENT_USER,
                         SqlStdOperatorTable.EVERY,
                         SqlStdOperatorTable.FLOOR,
@@ -97,6 +105,7 @@ public final class Functions implements SqlOperatorTable {
                         new RowFunction(RowFunction.UNNEST, anyArguments(1, 1)))
                 .forEach(this::add);
         addOwn();
+        addTimes();
     }
 
     private void addOwn() {
@@ -172,6 +181,8 @@ public final class Functions implements SqlOperatorTable {
         own(RegexFunctions.SUBSTRING, text, arguments("ss"));
         own("= any", ReturnTypes.BOOLEAN_NULLABLE, anyArguments(4, 4));
         own("array_length", integer, arguments("si"));
+        own("array_upper", integer, arguments("si"));
+        own(ELEMENT, text, arguments("si"));
         own("pg_size_pretty", text, arguments("i"));
         own(FixedAnswers.STANDBY, ReturnTypes.BOOLEAN_NULLABLE, OperandTypes.NILADIC);
         for (String function : FixedAnswers.SIZES) {
@@ -184,10 +195,43 @@ public final class Functions implements SqlOperatorTable {
             own(function, ReturnTypes.BOOLEAN_NULLABLE, anyArguments(1, 1));
         }
         own("pg_table_is_visible", ReturnTypes.BOOLEAN_NULLABLE, anyArguments(1, 1));
-        own(
-                "now",
-                binding -> Types.nullable(binding.getTypeFactory(), "timestamptz"),
-                OperandTypes.NILADIC);
+    }
+
+    private void addTimes() {
+        for (String name : List.of("now", "transaction_timestamp", "statement_timestamp")) {
+            own(name, typeNamed(Types.TIMESTAMPTZ), OperandTypes.NILADIC);
+        }
+        value("current_timestamp", typeNamed(Types.TIMESTAMPTZ));
+        value("localtimestamp", typeNamed(Types.TIMESTAMP));
+        value("current_date", typeNamed(Types.DATE));
+        for (String name : List.of("current_time", "localtime")) {
+            value(
+                    name,
+                    binding -> {
+                        throw new QueryException(
+                                SqlStates.FEATURE_NOT_SUPPORTED,
+                                name + " is not supported",
+                                TIME_OF_DAY_HINT);
+                    });
+        }
+        for (String name : TimeRoutines.names()) {
+            if (!TimeRoutines.isShared(name)) {
+                // The validator takes their types from TimeRoutines.
+                own(name, ReturnTypes.VARCHAR_NULLABLE, OperandTypes.VARIADIC);
+            }
+        }
+    }
+
+    /** Adds a function that is written without parentheses. */
+    private void value(String name, SqlReturnTypeInference type) {
+        add(
+                SqlBasicFunction.create(
+                                name, type, OperandTypes.NILADIC, SqlFunctionCategory.SYSTEM)
+                        .withSyntax(SqlSyntax.FUNCTION_ID));
+    }
+
+    private static SqlReturnTypeInference typeNamed(String typeName) {
+        return binding -> Types.nullable(binding.getTypeFactory(), typeName);
     }
 
     private void own(String name, SqlReturnTypeInference type, SqlOperandTypeChecker arguments) {

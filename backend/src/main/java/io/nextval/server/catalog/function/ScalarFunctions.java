@@ -45,8 +45,7 @@ public final class ScalarFunctions {
                     "quote_nullable",
                     "format",
                     "array",
-                    Functions.ARRAY_OF_QUERY,
-                    "= any" ->
+                    Functions.ARRAY_OF_QUERY ->
                     true;
             default -> false;
         };
@@ -58,7 +57,10 @@ public final class ScalarFunctions {
             case "current_user", "session_user", "user" -> run.session().user();
             case "current_schema" -> run.session().schema();
             case "current_catalog", "current_database" -> run.session().database();
-            case "now", "current_timestamp" -> run.now();
+            case "now", "current_timestamp", "transaction_timestamp", "statement_timestamp" ->
+                    run.clock().now();
+            case "localtimestamp" -> run.clock().local(run.clock().now());
+            case "current_date" -> run.clock().local(run.clock().now()).toLocalDate();
             case Functions.NO_LOCKS -> "";
             case FixedAnswers.STANDBY -> false;
             case "version" -> "Nextval " + ServerVersion.current();
@@ -107,13 +109,20 @@ public final class ScalarFunctions {
             case "concat_ws" ->
                     a -> a[0] == null ? null : joined(Arrays.asList(a).subList(1, a.length), a[0]);
             case "array_to_string" -> ScalarFunctions::arrayText;
-            case "array_length" ->
+            case Functions.ELEMENT ->
+                    a -> {
+                        List<@Nullable String> elements = ArrayTexts.elements(text(a, 0));
+                        long index = number(a, 1);
+                        return index < 1 || index > elements.size()
+                                ? null
+                                : elements.get((int) index - 1);
+                    };
+            case "array_length", "array_upper" ->
                     a -> {
                         int length = ArrayTexts.elements(text(a, 0)).size();
                         return length > 0 && number(a, 1) == 1 ? (Long) (long) length : null;
                     };
             case "string_to_array" -> a -> arrayOf(text(a, 0), text(a, 1));
-            case "= any" -> ArrayTexts::compare;
             case "greatest" -> a -> extreme(a, 1);
             case "least" -> a -> extreme(a, -1);
             default -> numeric(name);
@@ -162,7 +171,8 @@ public final class ScalarFunctions {
         } else if (a[0] instanceof Number number) {
             return NumberFormat.format(number, text(a, 1));
         }
-        throw QueryException.notSupported("to_char of anything but a number");
+        throw QueryException.notSupported(
+                "to_char of anything but a number, a date or an interval");
     }
 
     private static String arrayOf(String text, String separator) {

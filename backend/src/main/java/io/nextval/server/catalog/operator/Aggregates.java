@@ -2,6 +2,8 @@ package io.nextval.server.catalog.operator;
 
 import io.nextval.server.catalog.run.Operator;
 import io.nextval.server.catalog.run.Operator.Cursor;
+import io.nextval.server.catalog.time.SessionClock;
+import io.nextval.server.catalog.time.TimeRoutines;
 import io.nextval.server.catalog.value.Arithmetic;
 import io.nextval.server.catalog.value.Budget;
 import io.nextval.server.catalog.value.QueryCasts;
@@ -9,6 +11,7 @@ import io.nextval.server.catalog.value.QueryException;
 import io.nextval.server.catalog.value.SqlStates;
 import io.nextval.server.catalog.value.Types;
 import io.nextval.server.catalog.value.Values;
+import io.nextval.wire.IntervalValue;
 
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -89,7 +92,7 @@ final class Aggregates {
             }
             List<@Nullable Object[]> results = new ArrayList<>(groups.size());
             for (Group group : groups.values()) {
-                results.add(group.result());
+                results.add(group.result(run.clock()));
             }
             return Operators.over(results.iterator());
         };
@@ -120,11 +123,11 @@ final class Aggregates {
             }
         }
 
-        @Nullable Object[] result() {
+        @Nullable Object[] result(SessionClock clock) {
             @Nullable Object[] row = new @Nullable Object[key.length + states.size()];
             System.arraycopy(key, 0, row, 0, key.length);
             for (int i = 0; i < states.size(); i++) {
-                row[key.length + i] = states.get(i).result();
+                row[key.length + i] = states.get(i).result(clock);
             }
             return row;
         }
@@ -137,6 +140,7 @@ final class Aggregates {
         private long count;
         private BigDecimal sum = BigDecimal.ZERO;
         private double realSum;
+        private @Nullable IntervalValue intervalSum;
         private boolean real;
         private @Nullable Object extreme;
         private final @Nullable Collected collected;
@@ -181,6 +185,11 @@ final class Aggregates {
                     if (value instanceof Double number) {
                         real = true;
                         realSum += number;
+                    } else if (value instanceof IntervalValue interval) {
+                        intervalSum =
+                                intervalSum == null
+                                        ? interval
+                                        : TimeRoutines.sum(intervalSum, interval);
                     } else if (value != null) {
                         sum = Arithmetic.checked(sum.add(Values.decimal(value)));
                     }
@@ -206,9 +215,9 @@ final class Aggregates {
             }
         }
 
-        @Nullable Object result() {
+        @Nullable Object result(SessionClock clock) {
             if (collected != null) {
-                return collected.result();
+                return collected.result(clock);
             }
             return switch (call.kind) {
                 case COUNT -> count;
@@ -220,12 +229,18 @@ final class Aggregates {
         }
 
         private @Nullable Object total() {
+            if (intervalSum != null) {
+                return intervalSum;
+            }
             return real
                     ? QueryCasts.cast(realSum, call.typeName)
                     : QueryCasts.cast(sum, call.typeName);
         }
 
         private @Nullable Object average() {
+            if (intervalSum != null) {
+                return TimeRoutines.average(intervalSum, count);
+            }
             return real
                     ? (Object) (realSum / count)
                     : Arithmetic.divide(sum, BigDecimal.valueOf(count));

@@ -1,5 +1,7 @@
 package io.nextval.server.catalog.operator;
 
+import io.nextval.server.catalog.time.SessionClock;
+import io.nextval.server.catalog.time.TimeCasts;
 import io.nextval.server.catalog.value.ArrayTexts;
 import io.nextval.server.catalog.value.Budget;
 import io.nextval.server.catalog.value.Texts;
@@ -40,7 +42,7 @@ final class Collected {
         }
     }
 
-    @Nullable Object result() {
+    @Nullable Object result(SessionClock clock) {
         if (rows.isEmpty()) {
             return null;
         }
@@ -49,13 +51,14 @@ final class Collected {
         }
         int value = arguments.get(0);
         if (kind == SqlKind.ARRAY_AGG) {
-            return ArrayTexts.of(rows.stream().map(row -> row[value]).toArray());
+            return ArrayTexts.of(
+                    rows.stream().map(row -> TimeCasts.shown(row[value], clock)).toArray());
         }
         StringBuilder text = new StringBuilder();
         for (@Nullable Object[] row : rows) {
             Object separator = arguments.size() > 1 ? row[arguments.get(1)] : null;
             text.append(text.isEmpty() || separator == null ? "" : separator);
-            text.append(row[value]);
+            text.append(TimeCasts.shown(row[value], clock));
             Texts.checkLength(text.length());
         }
         return text.toString();

@@ -3,10 +3,13 @@ package io.nextval.server.catalog.operator;
 import io.nextval.server.catalog.function.ObjectNames;
 import io.nextval.server.catalog.function.PgFunctions;
 import io.nextval.server.catalog.function.ScalarFunctions;
+import io.nextval.server.catalog.function.TimeFunction;
 import io.nextval.server.catalog.pattern.RegexFunctions;
 import io.nextval.server.catalog.pattern.TextPattern;
 import io.nextval.server.catalog.run.Operator.Scalar;
+import io.nextval.server.catalog.time.TimeCasts;
 import io.nextval.server.catalog.value.Arithmetic;
+import io.nextval.server.catalog.value.ArrayTexts;
 import io.nextval.server.catalog.value.NamedOid;
 import io.nextval.server.catalog.value.QueryCasts;
 import io.nextval.server.catalog.value.QueryException;
@@ -34,6 +37,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Expressions of Calcite's algebra as trees of small objects that compute them. Classes are not
@@ -74,9 +78,27 @@ final class Scalars {
         } else if (expression instanceof RexOver) {
             throw QueryException.notSupported("window functions");
         } else if (expression instanceof RexCall call) {
-            return call(call);
+            boolean ofTime =
+                    call.getOperator() instanceof TimeFunction
+                            || Types.isTime(Types.nameOf(call.getType()));
+            return ofTime && isConstant(call) ? once(call(call)) : call(call);
         }
         throw QueryException.notSupported("an expression of this form");
+    }
+
+    private static boolean isConstant(RexNode node) {
+        return node instanceof RexLiteral
+                || node instanceof RexDynamicParam
+                || (node instanceof RexCall call
+                        && !(node instanceof RexSubQuery)
+                        && call.operands.stream().allMatch(Scalars::isConstant));
+    }
+
+    /** Computes a constant once in a run, so that the text of a date is not read for each row. */
+    private static Scalar once(Scalar constant) {
+        return (run, row) ->
+                run.once(constant, () -> Optional.ofNullable(constant.value(run, row)))
+                        .orElse(null);
     }
 
     private static @Nullable Object literal(RexLiteral literal) {
@@ -255,7 +277,7 @@ final class Scalars {
         } else if (Types.isOid(type)) {
             return ofCatalog(ObjectNames.CLASS, call);
         }
-        return (run, row) -> QueryCasts.cast(operand.value(run, row), type);
+        return (run, row) -> TimeCasts.cast(operand.value(run, row), type, run.clock());
     }
 
     private Scalar arithmetic(RexCall call) {
@@ -264,7 +286,8 @@ final class Scalars {
         SqlKind kind = call.getKind();
         String type = Types.nameOf(call.getType());
         if (!Types.isNumber(call.getType())) {
-            throw QueryException.notSupported("arithmetic with times");
+            throw QueryException.notSupported(
+                    "the operator " + call.getOperator().getName() + " for the type " + type);
         }
         return (run, row) -> {
             Object a = left.value(run, row);
@@ -317,7 +340,11 @@ final class Scalars {
 
     private Scalar function(RexCall call) {
         String name = call.getOperator().getName().toLowerCase(Locale.ROOT);
-        if (call.operands.isEmpty()) {
+        if (call.getOperator() instanceof TimeFunction function) {
+            return function.scalar(build(call.getOperands()));
+        } else if (name.equals("= any")) {
+            return quantified(build(call.getOperands()));
+        } else if (call.operands.isEmpty()) {
             return (run, row) -> ScalarFunctions.ofSession(name, run);
         } else if (PgFunctions.isOne(name)) {
             return ofCatalog(name, call);
@@ -340,9 +367,22 @@ final class Scalars {
                     return null;
                 } else if (arguments[i] instanceof NamedOid named && !takesNames) {
                     arguments[i] = named.oid();
+                } else {
+                    arguments[i] = TimeCasts.shown(arguments[i], run.clock());
                 }
             }
             return body.apply(arguments);
+        };
+    }
+
+    private static Scalar quantified(List<Scalar> operands) {
+        return (run, row) -> {
+            @Nullable Object[] arguments = new @Nullable Object[operands.size()];
+            for (int i = 0; i < arguments.length; i++) {
+                arguments[i] = operands.get(i).value(run, row);
+            }
+            return ArrayTexts.compare(
+                    arguments, (text, type) -> TimeCasts.cast(text, type, run.clock()));
         };
     }
 

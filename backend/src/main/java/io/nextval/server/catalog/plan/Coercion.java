@@ -16,8 +16,10 @@ import org.apache.calcite.sql.SqlUtil;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeName;
+import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.implicit.TypeCoercionImpl;
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
@@ -61,6 +63,40 @@ final class Coercion extends TypeCoercionImpl {
                         && !isLoose(binding.operand(0))
                         && !isLoose(binding.operand(1));
         return !oids && super.binaryComparisonCoercion(binding);
+    }
+
+    @Override
+    public @Nullable RelDataType commonTypeForBinaryComparison(
+            @Nullable RelDataType left, @Nullable RelDataType right) {
+        RelDataType time = timeType(left, right);
+        return time != null ? time : super.commonTypeForBinaryComparison(left, right);
+    }
+
+    @Override
+    public @Nullable RelDataType getWiderTypeForTwo(
+            @Nullable RelDataType left, @Nullable RelDataType right, boolean stringPromotion) {
+        RelDataType time = timeType(left, right);
+        return time != null ? time : super.getWiderTypeForTwo(left, right, stringPromotion);
+    }
+
+    /** A text beside a date or an interval becomes one, and a date beside a timestamp too. */
+    private @Nullable RelDataType timeType(
+            @Nullable RelDataType left, @Nullable RelDataType right) {
+        if (left == null
+                || right == null
+                || (!Types.isTime(Types.nameOf(left)) && !Types.isTime(Types.nameOf(right)))) {
+            return null;
+        }
+        String name =
+                SqlTypeUtil.isCharacter(left)
+                        ? Types.nameOf(right)
+                        : SqlTypeUtil.isCharacter(right)
+                                ? Types.nameOf(left)
+                                : Types.wider(Types.nameOf(left), Types.nameOf(right));
+        return name == null
+                ? null
+                : factory.createTypeWithNullability(
+                        Types.nullable(factory, name), left.isNullable() || right.isNullable());
     }
 
     @Override
@@ -151,7 +187,8 @@ final class Coercion extends TypeCoercionImpl {
         return (Types.isNumber(left) && Types.isNumber(right))
                 || (Types.isOid(left) && Types.isInteger(right))
                 || (Types.isInteger(left) && Types.isOid(right))
-                || Types.nameOf(left).equals(Types.nameOf(right));
+                || Types.nameOf(left).equals(Types.nameOf(right))
+                || Types.wider(Types.nameOf(left), Types.nameOf(right)) != null;
     }
 
     private static QueryException noOperator(

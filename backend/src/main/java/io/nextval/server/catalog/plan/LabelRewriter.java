@@ -1,6 +1,7 @@
 package io.nextval.server.catalog.plan;
 
 import io.nextval.server.catalog.function.Functions;
+import io.nextval.server.catalog.value.Types;
 
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
@@ -93,6 +94,8 @@ final class LabelRewriter extends SqlBasicVisitor<@Nullable Void> {
             case SELECT -> subqueryLabel(call);
             case ARRAY_VALUE_CONSTRUCTOR, ARRAY_QUERY_CONSTRUCTOR -> "array";
             case EXISTS -> "exists";
+            case OTHER ->
+                    call.getOperator().getName().equals(TimeForms.AT_TIME_ZONE) ? "timezone" : null;
             default ->
                     call.getOperator() instanceof SqlFunction function
                             ? function.getNameAsId()
@@ -110,7 +113,7 @@ final class LabelRewriter extends SqlBasicVisitor<@Nullable Void> {
         }
         String name = spec.getTypeName().getSimple().toLowerCase(Locale.ROOT);
         if (!(spec.getTypeNameSpec() instanceof SqlBasicTypeNameSpec)) {
-            return name;
+            return name.startsWith(Types.INTERVAL + " ") ? Types.INTERVAL : name;
         }
         return switch (name) {
             case "varchar" -> "text"; // the parser makes one of the other
@@ -121,6 +124,7 @@ final class LabelRewriter extends SqlBasicVisitor<@Nullable Void> {
             case "decimal" -> "numeric";
             case "double", "float", "real" -> "float8";
             case "char" -> "bpchar";
+            case "timestamp_tz", "timestamp_with_local_time_zone" -> Types.TIMESTAMPTZ;
             default -> name;
         };
     }

@@ -91,7 +91,8 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
     }
 
     /** As {@link #written}, for what has its name already. */
-    private static SqlNode source(SqlNode node) {
+    private static SqlNode source(SqlNode original) {
+        SqlNode node = TimeForms.written(original);
         if (!(node instanceof SqlCall call)) {
             return node;
         }
@@ -117,6 +118,8 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                 && call.operandCount() == 2
                 && call.operand(1) instanceof SqlCharStringLiteral) {
             return Functions.call(RegexFunctions.SUBSTRING, position, call.getOperandList());
+        } else if (call.getOperator().equals(SqlStdOperatorTable.ITEM)) {
+            return Functions.call(Functions.ELEMENT, position, call.getOperandList());
         } else if (call.getKind() == SqlKind.BITXOR) {
             return Functions.call("power", position, call.getOperandList());
         } else if (call.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
@@ -232,7 +235,7 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
 
     private static SqlNode cast(SqlCall cast, SqlDataTypeSpec type) {
         if (type.getTypeNameSpec() instanceof SqlCollectionTypeNameSpec) {
-            return cast.operand(0); // arrays are texts
+            return source(cast.operand(0)); // arrays are texts
         }
         if (!(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)) {
             return cast;

@@ -201,7 +201,8 @@ final class PlanErrors {
 
     private static final Pattern CALCITE_TYPE =
             Pattern.compile(
-                    "\\b(BOOLEAN|SMALLINT|INTEGER|U?BIGINT|DECIMAL|DOUBLE|CHAR|VARCHAR|TIMESTAMP)\\b"
+                    "\\b(BOOLEAN|SMALLINT|INTEGER|U?BIGINT|DECIMAL|DOUBLE|CHAR|VARCHAR|DATE|TIME|TIMESTAMP"
+                            + "|TIMESTAMP_WITH_LOCAL_TIME_ZONE)\\b"
                             + "(?:\\([0-9, ]*\\))?(?: CHARACTER SET \"[^\"]*\")?(?: NOT NULL)?");
 
     private PlanErrors() {}
@@ -301,7 +302,9 @@ final class PlanErrors {
             case "DOUBLE", "FLOAT", "REAL" -> "double precision";
             case "UBIGINT" -> Types.REGCLASS;
             case "NULL" -> "unknown";
-            case "TIMESTAMP", "TIMESTAMP_WITH_LOCAL_TIME_ZONE" -> "timestamp with time zone";
+            case "TIME" -> Types.INTERVAL;
+            case "TIMESTAMP" -> Types.displayName(Types.TIMESTAMP);
+            case "TIMESTAMP_WITH_LOCAL_TIME_ZONE" -> Types.displayName(Types.TIMESTAMPTZ);
             default -> calcite.trim().toLowerCase(Locale.ROOT);
         };
     }

@@ -18,9 +18,12 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql2rel.SqlRexConvertlet;
 import org.apache.calcite.sql2rel.SqlToRelConverter;
 import org.apache.calcite.sql2rel.StandardConvertletTable;
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +74,10 @@ public final class Planner {
         CatalogReader catalog = new CatalogReader(schema, factory);
         QueryValidator validator = new QueryValidator(catalog, factory, deadline);
         SqlNode valid = validator.validate(tree);
-        RelOptCluster cluster =
-                RelOptCluster.create(
-                        new HepPlanner(HepProgram.builder().build()), new RexBuilder(factory));
+        HepPlanner planner = new HepPlanner(HepProgram.builder().build());
+        // Calcite would compile a class to compute a constant, and read dates by its own rules.
+        planner.setExecutor((rex, constants, reduced) -> reduced.addAll(constants));
+        RelOptCluster cluster = RelOptCluster.create(planner, new RexBuilder(factory));
         cluster.setMetadataQuerySupplier(Planner::metadata);
         SqlToRelConverter converter =
                 new SqlToRelConverter(
@@ -83,7 +87,7 @@ public final class Planner {
                         validator,
                         catalog,
                         cluster,
-                        StandardConvertletTable.INSTANCE,
+                        Planner::convertlet,
                         CONFIG);
         RelRoot root = converter.convertQuery(valid, false, true);
         List<RelDataType> parameters = new ArrayList<>();
@@ -91,6 +95,12 @@ public final class Planner {
             parameters.add(field.getType());
         }
         return new LogicalPlan(withoutSortColumns(root), columns(root), parameters);
+    }
+
+    private static @Nullable SqlRexConvertlet convertlet(SqlCall call) {
+        return TimeCalls.isNamed(call)
+                ? TimeCalls::convert
+                : StandardConvertletTable.INSTANCE.get(call);
     }
 
     private static RelMetadataQuery metadata() {

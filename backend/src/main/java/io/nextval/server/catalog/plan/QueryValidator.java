@@ -1,6 +1,7 @@
 package io.nextval.server.catalog.plan;
 
 import io.nextval.server.catalog.function.Functions;
+import io.nextval.server.catalog.time.TimeRoutine;
 import io.nextval.server.catalog.value.PlanDeadline;
 import io.nextval.server.catalog.value.QueryException;
 import io.nextval.server.catalog.value.QueryLimits;
@@ -11,13 +12,18 @@ import io.nextval.sql.SqlLimits;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.runtime.CalciteException;
+import org.apache.calcite.sql.SqlBasicCall;
+import org.apache.calcite.sql.SqlBinaryOperator;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCallBinding;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSelect;
+import org.apache.calcite.sql.fun.SqlMonotonicBinaryOperator;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.validate.SelectNamespace;
 import org.apache.calcite.sql.validate.SelectScope;
@@ -89,7 +95,47 @@ final class QueryValidator extends SqlValidatorImpl {
     @Override
     public RelDataType deriveType(SqlValidatorScope scope, SqlNode node) {
         deadline.check();
-        return super.deriveType(scope, node);
+        RelDataType type =
+                node instanceof SqlCall call && getValidatedNodeTypeIfKnown(call) == null
+                        ? typeOfTimeCall(scope, call)
+                        : null;
+        if (type == null) {
+            return super.deriveType(scope, node);
+        }
+        setValidatedNodeType(node, type);
+        return type;
+    }
+
+    /** Returns null unless the call computes with dates or intervals. */
+    private @Nullable RelDataType typeOfTimeCall(SqlValidatorScope scope, SqlCall call) {
+        if ((call.getKind() == SqlKind.SUM || call.getKind() == SqlKind.AVG)
+                && call.operandCount() == 1
+                && Types.nameOf(deriveType(scope.getOperandScope(call), call.operand(0)))
+                        .equals(Types.INTERVAL)) {
+            return call.getOperator().inferReturnType(new SqlCallBinding(this, scope, call));
+        }
+        TimeRoutine routine = routine(scope, call);
+        if (routine == null) {
+            return null;
+        }
+        if (call instanceof SqlBasicCall basic
+                && call.getOperator() instanceof SqlMonotonicBinaryOperator old) {
+            // Calcite's operator would read a constant operand as a number.
+            basic.setOperator(
+                    new SqlBinaryOperator(
+                            old.getName(),
+                            old.getKind(),
+                            old.getLeftPrec(),
+                            true,
+                            null,
+                            null,
+                            null));
+        }
+        return Types.nullable(typeFactory, routine.result());
+    }
+
+    private @Nullable TimeRoutine routine(SqlValidatorScope scope, SqlCall call) {
+        return TimeCalls.resolve(call, operand -> deriveType(scope.getOperandScope(call), operand));
     }
 
     /** Streams alone need to know what is monotonic, and telling takes time that doubles. */
@@ -173,6 +219,17 @@ final class QueryValidator extends SqlValidatorImpl {
     /** A parameter of which its use says nothing is a text, as in PostgreSQL. */
     @Override
     protected void inferUnknownTypes(RelDataType inferred, SqlValidatorScope scope, SqlNode node) {
+        TimeRoutine routine = node instanceof SqlCall call ? routine(scope, call) : null;
+        if (routine != null) {
+            SqlCall call = (SqlCall) node;
+            for (int i = 0; i < call.operandCount(); i++) {
+                inferUnknownTypes(
+                        Types.nullable(typeFactory, routine.parameters().get(i)),
+                        scope,
+                        call.operand(i));
+            }
+            return;
+        }
         boolean untyped = node instanceof SqlDynamicParam && inferred.equals(unknownType);
         super.inferUnknownTypes(
                 untyped ? typeFactory.createSqlType(SqlTypeName.VARCHAR) : inferred, scope, node);

@@ -1,5 +1,6 @@
 package io.nextval.server.catalog.run;
 
+import io.nextval.server.catalog.time.SessionClock;
 import io.nextval.server.catalog.value.Budget;
 
 import org.apache.calcite.rel.core.CorrelationId;
@@ -18,7 +19,7 @@ public final class Execution {
     private final SessionInfo session;
     private final Snapshot snapshot;
     private final Budget budget;
-    private final Instant now;
+    private final SessionClock clock;
     private final Map<CorrelationId, @Nullable Object[]> outerRows = new HashMap<>();
     private final IdentityHashMap<Object, Object> kept = new IdentityHashMap<>();
 
@@ -32,7 +33,7 @@ public final class Execution {
         this.session = session;
         this.snapshot = snapshot;
         this.budget = budget;
-        this.now = now;
+        this.clock = new SessionClock(session.zone(), now);
     }
 
     public @Nullable Object parameter(int index) {
@@ -55,8 +56,8 @@ public final class Execution {
         return budget;
     }
 
-    public Instant now() {
-        return now;
+    public SessionClock clock() {
+        return clock;
     }
 
     /** Sets the row of an outer query that inner queries refer to. */

@@ -147,7 +147,7 @@ public final class Arithmetic {
         return number;
     }
 
-    static QueryException divisionByZero() {
+    public static QueryException divisionByZero() {
         return new QueryException(SqlStates.DIVISION_BY_ZERO, "division by zero");
     }
 

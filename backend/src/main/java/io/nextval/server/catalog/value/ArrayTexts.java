@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /** Arrays, which are texts here, as PostgreSQL writes them: <code>{a,"b c",NULL}</code>. */
 public final class ArrayTexts {
@@ -78,8 +79,10 @@ public final class ArrayTexts {
      * {@code value = ANY (array)} and the like.
      *
      * @param arguments the operator, ANY or ALL, the value, the array as a text
+     * @param cast casts an element to the named type
      */
-    public static @Nullable Boolean compare(@Nullable Object[] arguments) {
+    public static @Nullable Boolean compare(
+            @Nullable Object[] arguments, BiFunction<String, String, @Nullable Object> cast) {
         boolean all = "ALL".equals(arguments[1]);
         Object value = arguments[2];
         if (!(arguments[3] instanceof String array)) {
@@ -90,7 +93,7 @@ public final class ArrayTexts {
             if (value == null || element == null) {
                 unknown = true;
             } else {
-                Object other = QueryCasts.cast(element, Values.typeName(value));
+                Object other = cast.apply(element, Values.typeName(value));
                 int order = other == null ? 0 : Values.compare(value, other);
                 if (holds(String.valueOf(arguments[0]), order) != all) {
                     return !all;

@@ -9,10 +9,6 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
 
@@ -38,7 +34,7 @@ public final class QueryCasts {
                 : cast;
     }
 
-    /** Casts to one of our types. */
+    /** Casts to one of our types, except those of time: they need a session. */
     public static @Nullable Object cast(@Nullable Object value, String typeName) {
         if (value == null) {
             return null;
@@ -50,7 +46,6 @@ public final class QueryCasts {
             case "numeric" -> numeric(value);
             case "float8" -> real(value);
             case "bool" -> bool(value);
-            case "timestamptz" -> timestamp(value);
             default -> text(value);
         };
     }
@@ -186,37 +181,6 @@ public final class QueryCasts {
         throw cannot(value, "bool");
     }
 
-    private static Instant timestamp(Object value) {
-        if (value instanceof Instant instant) {
-            return instant;
-        }
-        if (value instanceof String text) {
-            String iso = text.trim().replaceFirst("^(\\S+) +", "$1T");
-            if (iso.matches(".*[+-][0-9]{2}")) {
-                iso = iso + ":00";
-            }
-            if (iso.indexOf('T') < 0) {
-                iso = iso + "T00:00:00";
-            }
-            try {
-                boolean zoned = iso.matches(".*T.*([+-].*|Z)");
-                return zoned
-                        ? OffsetDateTime.parse(iso).toInstant()
-                        : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC);
-            } catch (DateTimeException e) {
-                QueryException bad =
-                        new QueryException(
-                                "22007",
-                                "invalid input syntax for type timestamp with time zone: \""
-                                        + Texts.shorten(text)
-                                        + '"');
-                bad.addSuppressed(e);
-                throw bad;
-            }
-        }
-        throw cannot(value, "timestamptz");
-    }
-
     /** Returns a value as PostgreSQL prints it. */
     public static String text(Object value) {
         return ValueText.of(value, ZoneOffset.UTC);
@@ -242,11 +206,10 @@ public final class QueryCasts {
                 SqlStates.NUMBER_OUT_OF_RANGE, Types.displayName(typeName) + " out of range");
     }
 
-    private static QueryException cannot(Object value, String typeName) {
+    /** Returns the error 42846 for a cast that does not exist. */
+    public static QueryException cannot(Object value, String typeName) {
         String from =
-                value instanceof Boolean
-                        ? "boolean"
-                        : value instanceof Instant ? "timestamp with time zone" : "number";
+                value instanceof Number ? "number" : Types.displayName(Values.typeName(value));
         return new QueryException(
                 SqlStates.CANNOT_CAST,
                 "cannot cast type " + from + " to " + Types.displayName(typeName));

@@ -26,6 +26,19 @@ public final class Types {
      */
     public static final String REGCLASS = "regclass";
 
+    public static final String DATE = "date";
+    public static final String TIMESTAMP = "timestamp";
+    public static final String TIMESTAMPTZ = "timestamptz";
+
+    /**
+     * Calcite's TIME stands for it, which queries cannot use otherwise. Calcite's own intervals
+     * have either months or days, and are rescaled by its casts.
+     */
+    public static final String INTERVAL = "interval";
+
+    /** Each of these types is cast to those after it where they meet. */
+    public static final List<String> WIDENING = List.of(DATE, TIMESTAMP, TIMESTAMPTZ);
+
     private Types() {}
 
     /**
@@ -47,7 +60,10 @@ public final class Types {
             case DECIMAL -> "numeric";
             case FLOAT, REAL, DOUBLE -> "float8";
             case BOOLEAN -> "bool";
-            case TIMESTAMP, TIMESTAMP_TZ, TIMESTAMP_WITH_LOCAL_TIME_ZONE -> "timestamptz";
+            case DATE -> DATE;
+            case TIME -> INTERVAL;
+            case TIMESTAMP -> TIMESTAMP;
+            case TIMESTAMP_TZ, TIMESTAMP_WITH_LOCAL_TIME_ZONE -> TIMESTAMPTZ;
             default -> "text";
         };
     }
@@ -64,7 +80,8 @@ public final class Types {
             case "int8" -> "bigint";
             case "float8" -> "double precision";
             case "bool" -> "boolean";
-            case "timestamptz" -> "timestamp with time zone";
+            case TIMESTAMP -> "timestamp without time zone";
+            case TIMESTAMPTZ -> "timestamp with time zone";
             default -> typeName;
         };
     }
@@ -80,7 +97,10 @@ public final class Types {
                     case "numeric" -> SqlTypeName.DECIMAL;
                     case "float4", "float8" -> SqlTypeName.DOUBLE;
                     case "bool" -> SqlTypeName.BOOLEAN;
-                    case "timestamptz" -> SqlTypeName.TIMESTAMP_WITH_LOCAL_TIME_ZONE;
+                    case DATE -> SqlTypeName.DATE;
+                    case INTERVAL -> SqlTypeName.TIME;
+                    case TIMESTAMP -> SqlTypeName.TIMESTAMP;
+                    case TIMESTAMPTZ -> SqlTypeName.TIMESTAMP_WITH_LOCAL_TIME_ZONE;
                     case "text", "name", "char", "bpchar" -> SqlTypeName.VARCHAR;
                     default -> null;
                 };
@@ -107,12 +127,25 @@ public final class Types {
     }
 
     public static boolean isInteger(RelDataType type) {
-        return nameOf(type).startsWith("int");
+        String name = nameOf(type);
+        return name.startsWith("int") && !name.equals(INTERVAL);
     }
 
     public static boolean isNumber(RelDataType type) {
         String name = nameOf(type);
-        return name.startsWith("int") || name.equals("numeric") || name.equals("float8");
+        return isInteger(type) || name.equals("numeric") || name.equals("float8");
+    }
+
+    /** Returns whether a type is a date, a timestamp or an interval. */
+    public static boolean isTime(String typeName) {
+        return typeName.equals(INTERVAL) || WIDENING.contains(typeName);
+    }
+
+    /** Returns the wider of two types among {@link #WIDENING}; null for others. */
+    public static @Nullable String wider(String left, String right) {
+        int a = WIDENING.indexOf(left);
+        int b = WIDENING.indexOf(right);
+        return a < 0 || b < 0 ? null : WIDENING.get(Math.max(a, b));
     }
 
     /** True if this is a numeric with a precision that somebody gave. */
@@ -158,6 +191,7 @@ public final class Types {
                     argument,
                     switch (nameOf(argument)) {
                         case "int2", "int4" -> SqlTypeName.BIGINT;
+                        case INTERVAL -> SqlTypeName.TIME;
                         case "float8" -> SqlTypeName.DOUBLE;
                         default -> SqlTypeName.DECIMAL;
                     });
@@ -168,7 +202,11 @@ public final class Types {
             return like(
                     factory,
                     argument,
-                    nameOf(argument).equals("float8") ? SqlTypeName.DOUBLE : SqlTypeName.DECIMAL);
+                    switch (nameOf(argument)) {
+                        case "float8" -> SqlTypeName.DOUBLE;
+                        case INTERVAL -> SqlTypeName.TIME;
+                        default -> SqlTypeName.DECIMAL;
+                    });
         }
 
         @Override
@@ -213,7 +251,7 @@ public final class Types {
         }
     }
 
-    /** Where several numerics meet, the digits of all are kept. */
+    /** Where several numerics meet, the digits of all are kept; dates take the widest type. */
     private static final class TypeFactory extends SqlTypeFactoryImpl {
         private final PlanDeadline deadline;
 
@@ -255,11 +293,33 @@ public final class Types {
         @Override
         public @Nullable RelDataType leastRestrictive(List<RelDataType> types) {
             deadline.check();
+            if (types.stream().anyMatch(type -> isTime(nameOf(type)))) {
+                return widestTime(types);
+            }
             RelDataType common = super.leastRestrictive(types);
             return common != null && common.getSqlTypeName() == SqlTypeName.DECIMAL
                     ? createTypeWithNullability(
                             createSqlType(SqlTypeName.DECIMAL), common.isNullable())
                     : common;
+        }
+
+        /** Returns null if the types, of which one is of time, have no common one. */
+        private @Nullable RelDataType widestTime(List<RelDataType> types) {
+            String widest = null;
+            for (RelDataType type : types) {
+                if (type.getSqlTypeName() != SqlTypeName.NULL) {
+                    String name = nameOf(type);
+                    widest = widest == null || widest.equals(name) ? name : wider(widest, name);
+                    if (widest == null) {
+                        return null;
+                    }
+                }
+            }
+            return widest == null
+                    ? null
+                    : createTypeWithNullability(
+                            nullable(this, widest),
+                            types.stream().anyMatch(RelDataType::isNullable));
         }
     }
 }

@@ -1,9 +1,13 @@
 package io.nextval.server.catalog.value;
 
+import io.nextval.wire.IntervalValue;
+
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 
 /** Order and equality of values. Text is ordered by code points, whatever the locale. */
@@ -25,6 +29,15 @@ public final class Values {
             return Boolean.compare(a, b);
         }
         if (left instanceof Instant a && right instanceof Instant b) {
+            return a.compareTo(b);
+        }
+        if (left instanceof LocalDateTime a && right instanceof LocalDateTime b) {
+            return a.compareTo(b);
+        }
+        if (left instanceof LocalDate a && right instanceof LocalDate b) {
+            return a.compareTo(b);
+        }
+        if (left instanceof IntervalValue a && right instanceof IntervalValue b) {
             return a.compareTo(b);
         }
         if (left instanceof Double || right instanceof Double) {
@@ -90,6 +103,12 @@ public final class Values {
             return "float8";
         } else if (value instanceof Boolean) {
             return "bool";
+        } else if (value instanceof LocalDate) {
+            return Types.DATE;
+        } else if (value instanceof LocalDateTime) {
+            return Types.TIMESTAMP;
+        } else if (value instanceof IntervalValue) {
+            return Types.INTERVAL;
         }
         return value instanceof Instant ? "timestamptz" : "text";
     }

@@ -12,7 +12,10 @@ public enum PgType {
     INT4(23, 4, "N", 'i'),
     TEXT(25, -1, "S", 'i'),
     FLOAT8(701, 8, "N", 'd'),
+    DATE(1082, 4, "D", 'i'),
+    TIMESTAMP(1114, 8, "D", 'd'),
     TIMESTAMPTZ(1184, 8, "D", 'd'),
+    INTERVAL(1186, 16, "T", 'd'),
     NUMERIC(1700, -1, "N", 'i');
 
     private final long oid;
@@ -61,7 +64,7 @@ public enum PgType {
     }
 
     boolean byValue() {
-        return length > 0;
+        return length > 0 && length <= Long.BYTES;
     }
 
     String category() {
@@ -73,6 +76,6 @@ public enum PgType {
     }
 
     String storage() {
-        return byValue() ? "p" : this == NUMERIC ? "m" : "x";
+        return length > 0 ? "p" : this == NUMERIC ? "m" : "x";
     }
 }
