@@ -166,7 +166,7 @@ final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--output",
             paramLabel = "FORMAT",
-            description = "text, csv or json. Default: text.")
+            description = "text, csv, raw-csv or json. Default: text.")
     private Report.Format output = Report.Format.TEXT;
 
     @Option(

@@ -96,7 +96,7 @@ final class SqlCommand implements Callable<Integer> {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "table, csv or json. Default: table.")
+            description = "table, csv, raw-csv or json. Default: table.")
     private OutputFormat format = OutputFormat.TABLE;
 
     @Option(names = "--timing", description = "Print the time of each statement.")

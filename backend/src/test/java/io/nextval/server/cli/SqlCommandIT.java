@@ -86,6 +86,15 @@ final class SqlCommandIT {
     }
 
     @Test
+    void guardsCsvAgainstFormulasUnlessItIsRaw() {
+        String query = "SELECT -5 AS n, '=1+1' AS \"@t\", date '2026-01-31' + 1 AS d";
+        assertThat(run("", "--format=csv", "-c", query)).isZero();
+        assertThat(out.toString()).isEqualTo("n,'@t,d\n-5,'=1+1,2026-02-01\n");
+        assertThat(run("", "--format=raw-csv", "-c", query)).isZero();
+        assertThat(out.toString()).isEqualTo("n,@t,d\n-5,=1+1,2026-02-01\n");
+    }
+
+    @Test
     void printsTimesAndKeepsQuietWhenAskedTo() {
         assertThat(run("", "-q", "--timing", "-c", "CREATE SEQUENCE quiet")).isZero();
         assertThat(out.toString()).matches("Time: [0-9]+\\.[0-9]{3} ms\\R");

@@ -21,7 +21,7 @@ final class HelpText {
               \\dn [PATTERN]            list schemas
 
             Results
-              \\format [FORMAT]         table, csv or json; also \\pset format FORMAT
+              \\format [FORMAT]         table, csv, raw-csv or json; also \\pset format FORMAT
               \\x [on|off]              a line for each value
               \\timing [on|off]         time of each statement
               \\watch [SEC] [c=TIMES]   run the last statement every SEC seconds (2)

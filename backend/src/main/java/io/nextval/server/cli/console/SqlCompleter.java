@@ -37,7 +37,7 @@ final class SqlCompleter implements Completer {
     private static final List<String> OF_CLUSTER =
             List.of("ADD HOST", "REMOVE NODE", "SET REPLICAS");
 
-    private static final List<String> FORMATS = List.of("table", "csv", "json");
+    private static final List<String> FORMATS = List.of("table", "csv", "raw-csv", "json");
     private static final List<String> SWITCH = List.of("on", "off");
 
     private static final Set<String> BEFORE_NAMES =

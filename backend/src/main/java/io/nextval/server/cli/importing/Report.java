@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.console.result.CsvText;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.PrintWriter;
@@ -25,8 +27,15 @@ public final class Report {
     /** How it is printed. */
     public enum Format {
         TEXT,
+        /** With an apostrophe before a name that a spreadsheet would take for a formula. */
         CSV,
-        JSON
+        RAW_CSV,
+        JSON;
+
+        @Override
+        public String toString() {
+            return name().replace('_', '-');
+        }
     }
 
     private final PrintWriter out;
@@ -43,9 +52,9 @@ public final class Report {
                 printTable(rows);
                 out.println(summary(outcomes));
             }
-            case CSV -> {
+            case CSV, RAW_CSV -> {
                 out.println(csv(TITLES.stream().map(title -> title.replace(' ', '_')).toList()));
-                rows.forEach(row -> out.println(csv(row)));
+                rows.forEach(row -> out.println(csv(format == Format.CSV ? inert(row) : row)));
             }
             case JSON -> printJson(rows);
         }
@@ -106,6 +115,15 @@ public final class Report {
         counts.forEach((kind, count) -> parts.add(count + " " + kind.words()));
         String total = outcomes.size() == 1 ? "1 sequence" : outcomes.size() + " sequences";
         return parts.isEmpty() ? total : total + ": " + String.join(", ", parts);
+    }
+
+    private static List<String> inert(List<String> row) {
+        List<String> cells = new ArrayList<>();
+        for (int i = 0; i < row.size(); i++) {
+            boolean number = i >= FIRST_NUMBER && i <= LAST_NUMBER;
+            cells.add(number ? row.get(i) : CsvText.inert(row.get(i)));
+        }
+        return cells;
     }
 
     private static String csv(List<String> cells) {

@@ -12,8 +12,13 @@ import java.sql.SQLException;
  */
 final class CsvRows implements ResultPrinter {
     private final PrintWriter out;
+    private final boolean raw;
 
-    CsvRows(PrintWriter out) {
+    /**
+     * @param raw false to keep spreadsheets from reading texts as formulas, see {@link CsvText}
+     */
+    CsvRows(PrintWriter out, boolean raw) {
+        this.raw = raw;
         this.out = out;
     }
 
@@ -21,9 +26,11 @@ final class CsvRows implements ResultPrinter {
     public void print(ResultSet rows) throws SQLException {
         ResultSetMetaData metaData = rows.getMetaData();
         int columns = metaData.getColumnCount();
+        boolean[] numeric = new boolean[columns];
         StringBuilder line = new StringBuilder();
         for (int i = 1; i <= columns; i++) {
-            append(line, i, metaData.getColumnLabel(i));
+            append(line, i, text(metaData.getColumnLabel(i)));
+            numeric[i - 1] = ResultPrinter.isNumeric(metaData.getColumnType(i));
         }
         out.print(line.append('\n'));
         while (rows.next()) {
@@ -31,13 +38,17 @@ final class CsvRows implements ResultPrinter {
             for (int i = 1; i <= columns; i++) {
                 String value = rows.getString(i);
                 if (value != null) {
-                    append(line, i, value);
+                    append(line, i, numeric[i - 1] ? value : text(value));
                 } else if (i > 1) {
                     line.append(',');
                 }
             }
             out.print(line.append('\n'));
         }
+    }
+
+    private String text(String value) {
+        return raw ? value : CsvText.inert(value);
     }
 
     private static void append(StringBuilder line, int column, String value) {

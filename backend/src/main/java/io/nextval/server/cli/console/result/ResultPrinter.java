@@ -13,7 +13,8 @@ public interface ResultPrinter {
     static ResultPrinter of(Display display, PrintWriter out) {
         return switch (display.format()) {
             case TABLE -> display.expanded() ? new ExpandedTable(out) : new ResultTable(out);
-            case CSV -> new CsvRows(out);
+            case CSV -> new CsvRows(out, false);
+            case RAW_CSV -> new CsvRows(out, true);
             case JSON -> new JsonRows(out);
         };
     }

@@ -34,6 +34,25 @@ final class FormatsTest {
     }
 
     @Test
+    void csvKeepsTextsFromBecomingFormulasUnlessItIsRaw() throws SQLException {
+        @Nullable Object[][] rows = {
+            {-5L, "=1+1"},
+            {1L, "+49 30"},
+            {2L, "-2+3"},
+            {3L, "@SUM(A1,A2)"},
+            {4L, "\t=1"},
+            {5L, "\r=1"},
+            {6L, "a=b"}
+        };
+        assertThat(print(new Display().format(OutputFormat.CSV), rows))
+                .isEqualTo(
+                        "nextval,name\n-5,'=1+1\n1,'+49 30\n2,'-2+3\n3,\"'@SUM(A1,A2)\"\n4,'\t=1\n5,\"'\r=1\"\n6,a=b\n");
+        assertThat(print(new Display().format(OutputFormat.RAW_CSV), rows))
+                .isEqualTo(
+                        "nextval,name\n-5,=1+1\n1,+49 30\n2,-2+3\n3,\"@SUM(A1,A2)\"\n4,\t=1\n5,\"\r=1\"\n6,a=b\n");
+    }
+
+    @Test
     void jsonIsAnArrayOfObjectsWithNumbersAsNumbers() throws SQLException {
         Display display = new Display().format(OutputFormat.JSON);
         assertThat(print(display, ROWS))
