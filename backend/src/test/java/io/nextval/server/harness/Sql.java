@@ -1,5 +1,10 @@
 package io.nextval.server.harness;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+
 import io.nextval.server.history.Range;
 
 import java.sql.Connection;
@@ -63,5 +68,22 @@ public final class Sql {
             throw new SQLException("more than " + rows + " rows");
         }
         return new Range(first, rows, increment);
+    }
+
+    /** The rows of a query, each with its cells as texts between bars; NULL is empty. */
+    public static List<String> rows(String url, String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery(sql)) {
+            List<String> rows = new ArrayList<>();
+            while (result.next()) {
+                StringJoiner row = new StringJoiner("|");
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                    row.add(Objects.requireNonNullElse(result.getString(i), ""));
+                }
+                rows.add(row.toString());
+            }
+            return rows;
+        }
     }
 }

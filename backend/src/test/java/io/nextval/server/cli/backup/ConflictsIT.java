@@ -1,0 +1,124 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.harness.Sql;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+/** Dumps, imports and reconciliations that must be refused before they change anything. */
+@Timeout(120)
+final class ConflictsIT {
+    private final String old = "jdbc:nextval:mem:conflicts-" + UUID.randomUUID();
+    private final String here = old + "-here";
+
+    @TempDir private Path folder = Path.of("");
+
+    private static void create(String url, String options, String... keys) throws SQLException {
+        Sql.execute(url, "CREATE SEQUENCE s " + options);
+        for (String key : keys) {
+            Sql.execute(url, "SELECT number_for('s', '" + key + "')");
+        }
+    }
+
+    private Path dump() {
+        Path file = folder.resolve("dump.sql");
+        Run.of("dump", old, "-o", file.toString(), "--margin=10").done();
+        return file;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CACHE 1", "WITH ACCOUNTS"})
+    void anImportDoesNotPutTwoKeysOnOneNumber(String options) throws SQLException {
+        create(old, options, "A", "B");
+        create(here, options, "X", "Y");
+
+        for (String from : List.of(dump().toString(), old)) {
+            Run run = Run.of("import", "--from", from, "--to", here);
+            assertThat(run.exitCode()).as(run.out() + run.err()).isOne();
+            assertThat(run.out() + run.err()).contains("number 1", "number 2");
+        }
+        assertThat(Sql.rows(here, "SELECT number_for('s', 'A')")).containsExactly("3");
+    }
+
+    @Test
+    void theSameImportTwiceIsNoConflict() throws SQLException {
+        create(old, "WITH ACCOUNTS", "A", "B");
+        String file = dump().toString();
+        Run.of("import", "--from", file, "--to", here).done();
+        Sql.execute(here, "SELECT settle('s', 1)");
+        Run.of("import", "--from", file, "--to", here).done();
+        assertThat(Sql.rows(here, "SELECT number, last_number, state FROM nextval.numbers ORDER BY number"))
+                .containsExactly("1|1|settled", "2|2|open", "3|12|skipped");
+    }
+
+    @Test
+    void aDamagedDumpLoadsNothing() throws Exception {
+        create(old, "WITH ACCOUNTS", "A", "B");
+        Path file = dump();
+        String whole = Files.readString(file);
+        List<String> damaged =
+                List.of(
+                        whole.substring(0, whole.length() / 2),
+                        whole.substring(0, whole.lastIndexOf("-- End")),
+                        whole.substring(0, whole.length() - 10),
+                        whole.substring(whole.indexOf('\n') + 1),
+                        whole.replace("START WITH 13", "START WITH 12"),
+                        whole.replaceFirst(".* ADD KEYS .*\n", ""));
+        for (String text : damaged) {
+            assertThat(text).isNotEqualTo(whole);
+            Files.writeString(file, text);
+            for (Run run :
+                    List.of(
+                            Run.of("sql", here, "-q", "-f", file.toString()),
+                            Run.of("import", "--from", file.toString(), "--to", here))) {
+                assertThat(run.exitCode()).as(text + run.err()).isEqualTo(2);
+                assertThat(run.err()).containsAnyOf("cut off", "damaged");
+            }
+            assertThat(Sql.rows(here, "SELECT name FROM nextval.sequences")).isEmpty();
+        }
+        Files.writeString(file, whole.replace("\n", "\r\n"));
+        assertThat(Run.of("sql", here, "-q", "-f", file.toString()).done().err()).contains("would get a new number");
+    }
+
+    private Run reconcile(String csv) throws IOException {
+        Path file = Files.writeString(folder.resolve("pairs.csv"), csv);
+        return Run.of("reconcile", here, "--sequence", "s", "--from", file.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CACHE 1", "WITH ACCOUNTS"})
+    void reconcileLoadsAllPairsOrNone(String options) throws Exception {
+        create(old, options, "A", "B");
+        Run.of("sql", here, "-q", "-f", dump().toString()).done();
+
+        Map.of(
+                        "A,5", "the key has number 1 here",
+                        "Z,2", "the number has another key here",
+                        "C,4", "gives the key number",
+                        "D,3", "gives the number another key",
+                        "D,13", "would issue this number again")
+                .forEach(
+                        (row, conflict) -> {
+                            Run run = assertDoesNotThrow(() -> reconcile("C,3\n" + row + "\n"));
+                            assertThat(run.exitCode()).as(run.err()).isOne();
+                            assertThat(run.err()).contains(conflict, "nothing was loaded");
+                        });
+        assertThat(Sql.rows(here, "SELECT keys FROM nextval.sequence_usage")).containsExactly("2");
+
+        assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out()).contains("2 new keys loaded, 1 known");
+        assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out()).contains("0 new keys loaded, 3 known");
+        assertThat(Sql.rows(here, "SELECT number_for('s', 'D')")).containsExactly("7");
+        assertThat(Sql.rows(here, "SELECT number_for('s', 'E')")).containsExactly("13");
+    }
+}

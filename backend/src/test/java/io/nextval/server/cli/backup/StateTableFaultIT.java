@@ -1,0 +1,149 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.harness.Clusters;
+import io.nextval.server.harness.Distribution;
+import io.nextval.server.harness.NodeAddress;
+import io.nextval.server.harness.NodeProcess;
+import io.nextval.server.harness.Sql;
+import io.nextval.server.harness.TestCluster;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * The table of state × event. {@link StoredState} asserts the columns: position, options, grants,
+ * keys and accounts.
+ */
+@Timeout(400)
+@Tag("thorough")
+final class StateTableFaultIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @RegisterExtension final Clusters clusters = new Clusters();
+
+    @Test
+    void restartCopiesSnapshotInstallationReplacementAndRecovery() throws Exception {
+        TestCluster cluster = clusters.start(1, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
+        StoredState state = new StoredState(cluster.url(), StoredState.Written.COMPLETE);
+
+        cluster.killAll();
+        cluster.restartAll();
+        state.assertKept("restart from the log", cluster.url());
+        NodeProcess first = cluster.node("n1");
+        first.terminate();
+        cluster.restart(first);
+        state.assertKept("restart from a snapshot", cluster.url());
+
+        assertCopies(state, cluster.url(), "current");
+
+        // The log is cut behind a snapshot, so the only node that stays has installed one.
+        Sql.execute(cluster.url(), "CREATE SEQUENCE filler");
+        for (int i = 0; i < 200; i++) {
+            Sql.next(cluster.url(), "filler");
+        }
+        NodeProcess second = cluster.join(NodeAddress.create("n2", clusters.newFolder()));
+        cluster.awaitMembers(2);
+        assertThat(second.log()).contains("group 1: installed snapshot");
+        state.assertKept("snapshot installation", cluster.url(List.of(second)));
+        TestCluster.onceAllAreSeen(
+                () -> {
+                    Sql.execute(cluster.url(), "ALTER CLUSTER REMOVE NODE n1");
+                    return true;
+                });
+        assertThat(first.awaitExit(LIMIT)).isZero();
+        cluster.forget(first);
+        state.assertKept("node replacement", cluster.url());
+
+        second.kill();
+        Path data = second.address().data();
+        Run recovery = Run.of("recover", "--data", data.toString(), "--margin", "70", "--yes").done();
+        assertThat(recovery.out() + recovery.err()).contains("would get a new number", "nextval reconcile");
+        NodeProcess alone = clusters.launch(second.address(), second.address().arguments());
+        await().atMost(LIMIT).until(() -> alone.log().contains(" ready: "));
+        state.assertKept("recover", cluster.url(), 70, true);
+    }
+
+    private void assertCopies(StoredState state, String url, String name) throws SQLException {
+        String copy = "jdbc:nextval:mem:state-table-" + name;
+        String file = clusters.newFolder().resolve("dump.sql").toString();
+        Run.of("dump", url, "-o", file, "--margin=30").done();
+
+        Run.of("sql", copy + "-loaded", "-q", "-f", file).done();
+        state.assertKept("dump and load", copy + "-loaded", 30, true);
+        Run.of("import", "--from", file, "--to", copy + "-file").done();
+        state.assertKept("import from a file", copy + "-file", 30, true);
+        Run.of("import", "--from", url, "--to", copy + "-cluster", "--margin=40").done();
+        state.assertKept("import from a cluster", copy + "-cluster", 40, false);
+    }
+
+    /** One empty value if there is no release, so that the report shows a skipped test. */
+    static List<Optional<Distribution>> releases() {
+        List<Optional<Distribution>> releases = Distribution.releases().stream().map(Optional::of).toList();
+        return releases.isEmpty() ? List.of(Optional.empty()) : releases;
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void upgrade(Optional<Distribution> release) throws Exception {
+        assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
+        TestCluster cluster = clusters.prepare(1);
+        NodeProcess node = cluster.node("n1");
+        cluster.install(release.get(), node);
+        cluster.restartAll();
+        boolean withKeys = !Sql.failure(cluster.url(), "SELECT number_for('none', 'key')").getMessage().contains("number_for");
+        StoredState state = new StoredState(cluster.url(), withKeys ? StoredState.Written.WITHOUT_DATES : StoredState.Written.WITHOUT_KEYS);
+        assertCopies(state, cluster.url(), "released-" + withKeys);
+
+        node.terminate();
+        cluster.install(Distribution.find(), node);
+        cluster.restart(node);
+        state.assertKept("upgrade", cluster.url());
+    }
+
+    @Test
+    void datesFollowTheWallClockAcrossAFailoverAndARestart() throws Exception {
+        TestCluster cluster = clusters.start(3);
+        String url = cluster.url();
+        TestCluster.onceAllAreSeen(
+                () -> {
+                    Sql.execute(url, "CREATE SEQUENCE invoices WITH ACCOUNTS");
+                    return true;
+                });
+        List<Optional<Instant>> first = drawAndSettleNow(url, 1);
+
+        cluster.leaderOf(cluster.groupOf("invoices")).kill();
+        List<Optional<Instant>> second = drawAndSettleNow(url, 2);
+
+        // Log time stands still while all nodes are down; dates must not.
+        cluster.killTogether(cluster.nodes().stream().filter(NodeProcess::running).toList());
+        cluster.restartAll();
+        drawAndSettleNow(url, 3);
+        assertThat(StoredState.dates(url, 1)).isEqualTo(first);
+        assertThat(StoredState.dates(url, 2)).isEqualTo(second);
+        assertThat(Sql.rows(url, "SELECT count(*) FROM nextval.numbers WHERE drawn_at < now() - interval '1 hour'")).containsExactly("0");
+    }
+
+    private static List<Optional<Instant>> drawAndSettleNow(String url, long number) throws SQLException {
+        Instant before = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+        assertThat(Sql.next(url, "invoices")).isEqualTo(number);
+        Instant between = Instant.now();
+        Sql.execute(url, "SELECT settle('invoices', " + number + ")");
+        List<Optional<Instant>> dates = StoredState.dates(url, number);
+        assertThat(dates.get(0).orElseThrow()).isBetween(before, between);
+        assertThat(dates.get(1).orElseThrow()).isBetween(between.truncatedTo(ChronoUnit.MILLIS), Instant.now());
+        return dates;
+    }
+}
