@@ -1,10 +1,5 @@
 package io.nextval.server.harness;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.StringJoiner;
-
 import io.nextval.server.history.Range;
 
 import java.sql.Connection;
@@ -12,6 +7,10 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
 
 /** One statement over JDBC on a connection of its own. */
 public final class Sql {

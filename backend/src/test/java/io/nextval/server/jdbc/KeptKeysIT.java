@@ -1,6 +1,15 @@
 package io.nextval.server.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.nextval.server.harness.Sql;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -17,12 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /** What keeps idempotency keys, what forgets them and says so, and the quotas on them. */
 @Timeout(90)
@@ -67,7 +70,10 @@ class KeptKeysIT {
         assertThat(warnings("ALTER SEQUENCE invoices RESTART WITH 70")).doesNotContain("01NV4");
         assertThat(value("SELECT number_for('invoices', 'b')")).isEqualTo("2");
         assertThat(value("SELECT number_for('invoices', 'd')")).isEqualTo("70");
-        assertThat(Sql.rows(url, "SELECT number, last_number FROM nextval.numbers WHERE state = 'skipped' ORDER BY number"))
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT number, last_number FROM nextval.numbers WHERE state = 'skipped' ORDER BY number"))
                 .containsExactly("4|50", "51|69");
     }
 
@@ -99,7 +105,8 @@ class KeptKeysIT {
         value("SELECT advance('down', -50)");
         value("SELECT advance('down', -7)");
         assertThat(Sql.next(url, "down")).isEqualTo(-51);
-        assertThat(Sql.failure(url, "SELECT advance('down', -101)").getSQLState()).isEqualTo("22003");
+        assertThat(Sql.failure(url, "SELECT advance('down', -101)").getSQLState())
+                .isEqualTo("22003");
     }
 
     @Test
@@ -142,12 +149,15 @@ class KeptKeysIT {
         Sql.execute(url, "ALTER SEQUENCE s QUOTA KEYS 2");
         SQLException refusal = Sql.failure(url, "SELECT number_for('s', 'd')");
         assertThat(refusal.getSQLState()).isEqualTo("54000");
-        assertThat(refusal.getMessage()).contains("quota of 2 idempotency keys").doesNotContain("forget");
+        assertThat(refusal.getMessage())
+                .contains("quota of 2 idempotency keys")
+                .doesNotContain("forget");
         assertThat(value("SELECT number_for('s', 'c')")).isEqualTo("3");
         assertThat(Sql.next(url, "s")).isEqualTo(4);
 
         Sql.execute(url, "ALTER SEQUENCE s QUOTA KEYS DEFAULT ACCOUNTS 4");
-        assertThat(Sql.failure(url, "SELECT nextval('s')").getMessage()).contains("quota of 4 accounts");
+        assertThat(Sql.failure(url, "SELECT nextval('s')").getMessage())
+                .contains("quota of 4 accounts");
         assertThat(value("SELECT void('s', 4, 'still possible')")).isEqualTo("1");
         Sql.execute(url, "ALTER SEQUENCE s QUOTA ACCOUNTS UNLIMITED");
         assertThat(value("SELECT number_for('s', 'd')")).isEqualTo("5");

@@ -103,7 +103,7 @@ final class GrantReader {
         }
         do {
             Token word = tokens.peek();
-            if (word == null || !word.isName() || word.isWord("ON")) {
+            if (word == null || !(word.isName() || isMonitor(word)) || word.isWord("ON")) {
                 throw tokens.unexpected("expected USAGE, SELECT, UPDATE, CREATE or ALL");
             }
             words.add(tokens.next("expected a privilege"));

@@ -1,6 +1,16 @@
 package io.nextval.server.cli.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.nextval.server.harness.Sql;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,13 +18,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /** Dumps, imports and reconciliations that must be refused before they change anything. */
 @Timeout(120)
@@ -58,7 +61,10 @@ final class ConflictsIT {
         Run.of("import", "--from", file, "--to", here).done();
         Sql.execute(here, "SELECT settle('s', 1)");
         Run.of("import", "--from", file, "--to", here).done();
-        assertThat(Sql.rows(here, "SELECT number, last_number, state FROM nextval.numbers ORDER BY number"))
+        assertThat(
+                        Sql.rows(
+                                here,
+                                "SELECT number, last_number, state FROM nextval.numbers ORDER BY number"))
                 .containsExactly("1|1|settled", "2|2|open", "3|12|skipped");
     }
 
@@ -88,7 +94,8 @@ final class ConflictsIT {
             assertThat(Sql.rows(here, "SELECT name FROM nextval.sequences")).isEmpty();
         }
         Files.writeString(file, whole.replace("\n", "\r\n"));
-        assertThat(Run.of("sql", here, "-q", "-f", file.toString()).done().err()).contains("would get a new number");
+        assertThat(Run.of("sql", here, "-q", "-f", file.toString()).done().err())
+                .contains("would get a new number");
     }
 
     private Run reconcile(String csv) throws IOException {
@@ -116,8 +123,10 @@ final class ConflictsIT {
                         });
         assertThat(Sql.rows(here, "SELECT keys FROM nextval.sequence_usage")).containsExactly("2");
 
-        assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out()).contains("2 new keys loaded, 1 known");
-        assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out()).contains("0 new keys loaded, 3 known");
+        assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out())
+                .contains("2 new keys loaded, 1 known");
+        assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out())
+                .contains("0 new keys loaded, 3 known");
         assertThat(Sql.rows(here, "SELECT number_for('s', 'D')")).containsExactly("7");
         assertThat(Sql.rows(here, "SELECT number_for('s', 'E')")).containsExactly("13");
     }

@@ -1,11 +1,23 @@
 package io.nextval.server.cli.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.nextval.server.harness.Clusters;
 import io.nextval.server.harness.Distribution;
 import io.nextval.server.harness.NodeAddress;
 import io.nextval.server.harness.NodeProcess;
 import io.nextval.server.harness.Sql;
 import io.nextval.server.harness.TestCluster;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -13,15 +25,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * The table of state × event. {@link StoredState} asserts the columns: position, options, grants,
@@ -36,7 +39,9 @@ final class StateTableFaultIT {
 
     @Test
     void restartCopiesSnapshotInstallationReplacementAndRecovery() throws Exception {
-        TestCluster cluster = clusters.start(1, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
+        TestCluster cluster =
+                clusters.start(
+                        1, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
         StoredState state = new StoredState(cluster.url(), StoredState.Written.COMPLETE);
 
         cluster.killAll();
@@ -69,8 +74,10 @@ final class StateTableFaultIT {
 
         second.kill();
         Path data = second.address().data();
-        Run recovery = Run.of("recover", "--data", data.toString(), "--margin", "70", "--yes").done();
-        assertThat(recovery.out() + recovery.err()).contains("would get a new number", "nextval reconcile");
+        Run recovery =
+                Run.of("recover", "--data", data.toString(), "--margin", "70", "--yes").done();
+        assertThat(recovery.out() + recovery.err())
+                .contains("would get a new number", "nextval reconcile");
         NodeProcess alone = clusters.launch(second.address(), second.address().arguments());
         await().atMost(LIMIT).until(() -> alone.log().contains(" ready: "));
         state.assertKept("recover", cluster.url(), 70, true);
@@ -91,7 +98,8 @@ final class StateTableFaultIT {
 
     /** One empty value if there is no release, so that the report shows a skipped test. */
     static List<Optional<Distribution>> releases() {
-        List<Optional<Distribution>> releases = Distribution.releases().stream().map(Optional::of).toList();
+        List<Optional<Distribution>> releases =
+                Distribution.releases().stream().map(Optional::of).toList();
         return releases.isEmpty() ? List.of(Optional.empty()) : releases;
     }
 
@@ -103,8 +111,16 @@ final class StateTableFaultIT {
         NodeProcess node = cluster.node("n1");
         cluster.install(release.get(), node);
         cluster.restartAll();
-        boolean withKeys = !Sql.failure(cluster.url(), "SELECT number_for('none', 'key')").getMessage().contains("number_for");
-        StoredState state = new StoredState(cluster.url(), withKeys ? StoredState.Written.WITHOUT_DATES : StoredState.Written.WITHOUT_KEYS);
+        boolean withKeys =
+                !Sql.failure(cluster.url(), "SELECT number_for('none', 'key')")
+                        .getMessage()
+                        .contains("number_for");
+        StoredState state =
+                new StoredState(
+                        cluster.url(),
+                        withKeys
+                                ? StoredState.Written.WITHOUT_DATES
+                                : StoredState.Written.WITHOUT_KEYS);
         assertCopies(state, cluster.url(), "released-" + withKeys);
 
         node.terminate();
@@ -133,17 +149,23 @@ final class StateTableFaultIT {
         drawAndSettleNow(url, 3);
         assertThat(StoredState.dates(url, 1)).isEqualTo(first);
         assertThat(StoredState.dates(url, 2)).isEqualTo(second);
-        assertThat(Sql.rows(url, "SELECT count(*) FROM nextval.numbers WHERE drawn_at < now() - interval '1 hour'")).containsExactly("0");
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT count(*) FROM nextval.numbers WHERE drawn_at < now() - interval '1 hour'"))
+                .containsExactly("0");
     }
 
-    private static List<Optional<Instant>> drawAndSettleNow(String url, long number) throws SQLException {
+    private static List<Optional<Instant>> drawAndSettleNow(String url, long number)
+            throws SQLException {
         Instant before = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         assertThat(Sql.next(url, "invoices")).isEqualTo(number);
         Instant between = Instant.now();
         Sql.execute(url, "SELECT settle('invoices', " + number + ")");
         List<Optional<Instant>> dates = StoredState.dates(url, number);
         assertThat(dates.get(0).orElseThrow()).isBetween(before, between);
-        assertThat(dates.get(1).orElseThrow()).isBetween(between.truncatedTo(ChronoUnit.MILLIS), Instant.now());
+        assertThat(dates.get(1).orElseThrow())
+                .isBetween(between.truncatedTo(ChronoUnit.MILLIS), Instant.now());
         return dates;
     }
 }

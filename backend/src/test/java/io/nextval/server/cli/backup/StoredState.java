@@ -1,7 +1,10 @@
 package io.nextval.server.cli.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nextval.server.harness.Sql;
 import io.nextval.server.harness.TestCluster;
+
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -13,7 +16,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * One example of each kind of state that users store, and what must be seen of it after an event.
@@ -36,13 +38,15 @@ final class StoredState {
 
     StoredState(String url, Written written) throws SQLException {
         this.written = written;
-        run(url,
+        run(
+                url,
                 "CREATE USER anna PASSWORD 'hush'",
                 "CREATE SEQUENCE orders AS integer START 10 INCREMENT 5 MAXVALUE 1000000",
                 "SELECT nextval('orders') FROM generate_series(1, 2)",
                 "GRANT USAGE ON SEQUENCE orders TO anna");
         if (written != Written.WITHOUT_KEYS) {
-            run(url,
+            run(
+                    url,
                     "CREATE SEQUENCE builds KEEP KEYS '400 days'",
                     "SELECT number_for('builds', 'commit a')",
                     "SELECT number_for('builds', 'commit b')",
@@ -54,7 +58,8 @@ final class StoredState {
                     "SELECT void('invoices', 1001, 'customer''s wish')");
         }
         if (written == Written.COMPLETE) {
-            run(url,
+            run(
+                    url,
                     "SELECT advance('invoices', 1010, 'paper forms')",
                     "ALTER SEQUENCE invoices QUOTA KEYS 500 ACCOUNTS 600",
                     "GRANT pg_monitor TO anna");
@@ -85,7 +90,9 @@ final class StoredState {
      * @param withUsers whether it copies users and their privileges
      */
     void assertKept(String event, String url, long margin, boolean withUsers) throws SQLException {
-        assertThat(Sql.next(url, "orders")).as("position × %s", event).isEqualTo(nextOrder + 5 * margin);
+        assertThat(Sql.next(url, "orders"))
+                .as("position × %s", event)
+                .isEqualTo(nextOrder + 5 * margin);
         assertOptions("options × " + event, url);
         assertGrants("grants × " + event, url, withUsers);
         if (written != Written.WITHOUT_KEYS) {
@@ -95,19 +102,33 @@ final class StoredState {
     }
 
     private void assertOptions(String cell, String url) throws SQLException {
-        assertThat(Sql.rows(url, "SELECT data_type, start_value, increment, max_value FROM nextval.sequences WHERE name = 'orders'"))
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT data_type, start_value, increment, max_value FROM nextval.sequences WHERE name = 'orders'"))
                 .as(cell)
                 .containsExactly("integer|10|5|1000000");
         if (written != Written.WITHOUT_KEYS) {
-            assertThat(Sql.rows(url, "SELECT keep_keys FROM nextval.sequences WHERE name = 'builds'")).as(cell).containsExactly("400 days");
-            assertThat(Sql.rows(url, "SELECT keys_quota, accounts_quota FROM nextval.sequence_usage WHERE name = 'invoices' AND accounts IS NOT NULL"))
+            assertThat(
+                            Sql.rows(
+                                    url,
+                                    "SELECT keep_keys FROM nextval.sequences WHERE name = 'builds'"))
+                    .as(cell)
+                    .containsExactly("400 days");
+            assertThat(
+                            Sql.rows(
+                                    url,
+                                    "SELECT keys_quota, accounts_quota FROM nextval.sequence_usage WHERE name = 'invoices' AND accounts IS NOT NULL"))
                     .as(cell)
                     .containsExactly(written == Written.COMPLETE ? "500|600" : "default|default");
         }
     }
 
     private void assertGrants(String cell, String url, boolean withUsers) throws SQLException {
-        assertThat(Sql.rows(url, "SELECT grantee, privilege_type FROM information_schema.usage_privileges WHERE object_name = 'orders' AND grantee = 'anna'"))
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT grantee, privilege_type FROM information_schema.usage_privileges WHERE object_name = 'orders' AND grantee = 'anna'"))
                 .as(cell)
                 .isEqualTo(withUsers ? List.of("anna|USAGE") : List.of());
         assertThat(Run.of("dump", url).done().out().contains("GRANT pg_monitor TO anna"))
@@ -116,16 +137,27 @@ final class StoredState {
     }
 
     private static void assertKeys(String cell, String url) throws SQLException {
-        assertThat(Sql.rows(url, "SELECT number_for('builds', 'commit b')")).as(cell).containsExactly("2");
-        assertThat(Sql.rows(url, "SELECT number_for('invoices', 'order 3')")).as(cell).containsExactly("1002");
-        assertThat(Sql.rows(url, "SELECT name, keys FROM nextval.sequence_usage WHERE keys > 0 ORDER BY name"))
+        assertThat(Sql.rows(url, "SELECT number_for('builds', 'commit b')"))
+                .as(cell)
+                .containsExactly("2");
+        assertThat(Sql.rows(url, "SELECT number_for('invoices', 'order 3')"))
+                .as(cell)
+                .containsExactly("1002");
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT name, keys FROM nextval.sequence_usage WHERE keys > 0 ORDER BY name"))
                 .as(cell)
                 .containsExactly("builds|2", "invoices|3");
     }
 
     private void assertAccounts(String cell, String url, long margin) throws SQLException {
         List<String> expected =
-                new ArrayList<>(List.of("1000|1000|settled|order 1", "1001|1001|void|order 2", "1002|1002|open|order 3"));
+                new ArrayList<>(
+                        List.of(
+                                "1000|1000|settled|order 1",
+                                "1001|1001|void|order 2",
+                                "1002|1002|open|order 3"));
         long next = 1003;
         if (written == Written.COMPLETE) {
             expected.add("1003|1010|skipped|");
@@ -134,15 +166,29 @@ final class StoredState {
         if (margin > 0) {
             expected.add(next + "|" + (next + margin - 1) + "|skipped|");
         }
-        assertThat(Sql.rows(url, "SELECT number, last_number, state, key" + ACCOUNTS + " ORDER BY number")).as(cell).isEqualTo(expected);
-        assertThat(Sql.rows(url, "SELECT reason" + ACCOUNTS + " AND state IN ('void', 'skipped') ORDER BY number"))
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT number, last_number, state, key"
+                                        + ACCOUNTS
+                                        + " ORDER BY number"))
+                .as(cell)
+                .isEqualTo(expected);
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT reason"
+                                        + ACCOUNTS
+                                        + " AND state IN ('void', 'skipped') ORDER BY number"))
                 .as(cell)
                 .startsWith("customer's wish")
                 .doesNotContain("");
         assertThat(Sql.rows(url, "SELECT settled('invoices')")).as(cell).containsExactly("1001");
         List<Optional<Instant>> dates = dates(url, 1001);
         if (written == Written.COMPLETE) {
-            assertThat(dates).as(cell).allSatisfy(date -> assertThat(date.orElseThrow()).isBetween(from, until));
+            assertThat(dates)
+                    .as(cell)
+                    .allSatisfy(date -> assertThat(date.orElseThrow()).isBetween(from, until));
         } else {
             assertThat(dates).as(cell).allMatch(Optional::isEmpty);
         }
@@ -152,7 +198,12 @@ final class StoredState {
     static List<Optional<Instant>> dates(String url, long number) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("SELECT drawn_at, ended_at" + ACCOUNTS + " AND number = " + number)) {
+                ResultSet row =
+                        statement.executeQuery(
+                                "SELECT drawn_at, ended_at"
+                                        + ACCOUNTS
+                                        + " AND number = "
+                                        + number)) {
             assertThat(row.next()).isTrue();
             return List.of(
                     Optional.ofNullable(row.getTimestamp(1)).map(Timestamp::toInstant),

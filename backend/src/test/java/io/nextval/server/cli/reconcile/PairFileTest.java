@@ -1,19 +1,22 @@
 package io.nextval.server.cli.reconcile;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.nextval.server.config.StartupException;
 import io.nextval.server.harness.Seed;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.List;
-import java.util.Random;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.List;
+import java.util.Random;
 
 @Timeout(60)
 final class PairFileTest {
@@ -64,7 +67,10 @@ final class PairFileTest {
     @Test
     void anyTextIsReadOrRefusedWithItsName() throws IOException {
         Random random = new Random(Seed.next("PairFileTest"));
-        List<String> parts = List.of("a", "1", "000", ",", ";", "\t", "\"", "\n", "\r", "=", ".", " ", "key", "number", "sep=", "E+1");
+        List<String> parts =
+                List.of(
+                        "a", "1", "000", ",", ";", "\t", "\"", "\n", "\r", "=", ".", " ", "key",
+                        "number", "sep=", "E+1");
         int accepted = 0;
         for (int i = 0; i < 5000; i++) {
             StringBuilder csv = new StringBuilder(random.nextBoolean() ? "a,1\n" : "");
