@@ -85,7 +85,9 @@ class MemoryFaultIT {
         NodeProcess absent = cluster.node("n3");
         absent.terminate();
 
-        SQLException refusal = fill(user, "invoices");
+        assertOthersGoOnBesideAFullSequence(admin, user);
+Sql.execute(admin, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED ACCOUNTS UNLIMITED");
+SQLException refusal = fill(user, "invoices");
 
         assertThat(refusal.getSQLState()).as(refusal.toString()).isEqualTo("54000");
         assertThat(refusal.getMessage()).contains("memory budget");
@@ -117,7 +119,21 @@ class MemoryFaultIT {
         assertThat(cluster.nodes()).allMatch(NodeProcess::alive);
     }
 
-    /** The harness's own wait cannot log in. */
+    /** By default one sequence cannot take the whole budget. */
+private void assertOthersGoOnBesideAFullSequence(String admin, String user) throws Exception {
+SQLException refusal = fill(user, "invoices");
+assertThat(refusal.getSQLState()).as(refusal.toString()).isEqualTo("54000");
+assertThat(refusal.getMessage()).contains("default quota").doesNotContain("forget");
+assertThat(Sql.failure(user, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED").getSQLState()).isEqualTo("42501");
+
+Sql.execute(admin, "CREATE SEQUENCE receipts WITH ACCOUNTS");
+for (int i = 1; i <= 50; i++) {
+assertThat(value(admin, "SELECT number_for('receipts', '" + "k".repeat(1000) + i + "')")).isEqualTo(String.valueOf(i));
+assertThat(value(admin, "SELECT void('receipts', " + i + ", '" + "r".repeat(1000) + "')")).isEqualTo("1");
+}
+}
+
+/** The harness's own wait cannot log in. */
     private static void start(List<NodeProcess> nodes) {
         nodes.forEach(NodeProcess::start);
         for (NodeProcess node : nodes) {

@@ -113,7 +113,7 @@ final class StateTableFaultIT {
         cluster.restartAll();
         boolean withKeys =
                 !Sql.failure(cluster.url(), "SELECT number_for('none', 'key')")
-                        .getMessage()
+                        .toString()
                         .contains("number_for");
         StoredState state =
                 new StoredState(

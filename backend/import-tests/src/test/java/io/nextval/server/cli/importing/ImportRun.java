@@ -13,6 +13,11 @@ import java.util.stream.Stream;
 /** One run of {@code nextval import} in this JVM: its exit code and what it printed. */
 record ImportRun(int exitCode, String out, String err) {
     static ImportRun of(String from, String to, String... more) {
+return command(Stream.concat(Stream.of("import", "--from", from, "--to", to), Stream.of(more)).toArray(String[]::new));
+}
+
+/** Any other command. */
+static ImportRun command(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Streams streams =
@@ -20,10 +25,8 @@ record ImportRun(int exitCode, String out, String err) {
                         new BufferedReader(new StringReader("")),
                         new PrintWriter(out),
                         new PrintWriter(err));
-        List<String> args =
-                Stream.concat(Stream.of("import", "--from", from, "--to", to), Stream.of(more))
-                        .toList();
-        int exitCode = new Launcher(streams).run(args.toArray(String[]::new));
+        
+        int exitCode = new Launcher(streams).run(args);
         return new ImportRun(exitCode, out.toString(), err.toString());
     }
 
