@@ -30,7 +30,7 @@ import java.util.stream.LongStream;
  */
 final class AccountsLoad implements Load {
     /** Above the largest clock jump that the harness injects. */
-private static final Duration CLOCK_ERROR_MAX = Duration.ofDays(4000);
+private static final Duration CLOCK_ERROR_MAX = Duration.ofDays(4001);
 
 private final Map<Long, String> ended = new ConcurrentHashMap<>();
     
