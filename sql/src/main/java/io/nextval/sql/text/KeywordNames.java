@@ -245,7 +245,7 @@ public final class KeywordNames {
         String before = word(i - 1);
         String after = word(i + 1);
         if (BEFORE_TYPE.contains(before)) {
-            return true;
+            return !(before.equals("with") && after.equals("as")); // WITH period AS (…) names it
         }
         return switch (word) {
             case "row", "rows" ->
