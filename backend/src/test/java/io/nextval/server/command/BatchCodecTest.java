@@ -111,9 +111,10 @@ class BatchCodecTest {
 
     @Test
     void namesAnUnknownVersion() {
-        assertThatThrownBy(() -> decode(HEX.parseHex("020000")))
+        assertThatThrownBy(() -> decode(HEX.parseHex("030000")))
                 .isInstanceOf(CommandFormatException.class)
-                .hasMessageContaining("log format version 2 is unknown (known: 1), at byte 1");
+                .hasMessageContaining(
+                        "log format version 3 is unknown (known: 1 and 2), at byte 1");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.state.accounts.Grid;
+import io.nextval.server.state.Grid;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;

@@ -1,7 +1,7 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.keys.KeyId;
+import io.nextval.server.state.KeyId;
 import io.nextval.sql.QualifiedName;
 
 import org.jspecify.annotations.Nullable;

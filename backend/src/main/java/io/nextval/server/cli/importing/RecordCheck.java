@@ -5,7 +5,7 @@ import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyIndex;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.keys.KeyId;
+import io.nextval.server.state.KeyId;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AddAccounts;

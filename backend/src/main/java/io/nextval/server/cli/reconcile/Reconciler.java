@@ -7,7 +7,7 @@ import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.observe.LogText;
-import io.nextval.server.state.keys.KeyId;
+import io.nextval.server.state.KeyId;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AddAccounts;

@@ -3,6 +3,7 @@ package io.nextval.server.state.accounts;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.AccountList;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Grid;
 import io.nextval.server.state.HeapBytes;
 
 import org.jspecify.annotations.Nullable;

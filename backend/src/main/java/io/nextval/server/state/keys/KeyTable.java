@@ -1,5 +1,7 @@
 package io.nextval.server.state.keys;
 
+import io.nextval.server.state.KeyId;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;

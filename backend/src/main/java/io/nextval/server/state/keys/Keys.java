@@ -1,5 +1,6 @@
 package io.nextval.server.state.keys;
 
+import io.nextval.server.state.KeyId;
 import io.nextval.server.state.StateLimits;
 
 import org.jspecify.annotations.Nullable;

@@ -5,12 +5,12 @@ import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AccountEntry.Kind;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.Grid;
 import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.KeyId;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.accounts.Grid;
-import io.nextval.server.state.keys.KeyId;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,13 +6,13 @@ import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.HeapBytes;
+import io.nextval.server.state.KeyId;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.keys.KeyId;
 import io.nextval.server.state.keys.Keys;
 
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Grid;
 import io.nextval.server.state.Holdings;
 import io.nextval.server.state.Holds;
 import io.nextval.server.state.NumbersLeft;
@@ -10,7 +11,6 @@ import io.nextval.server.state.SequenceInfo;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.accounts.Grid;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Wrap;
 

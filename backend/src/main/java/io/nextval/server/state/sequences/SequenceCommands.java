@@ -7,6 +7,7 @@ import io.nextval.server.command.SetQuota;
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
+import io.nextval.server.state.Grid;
 import io.nextval.server.state.HeapBytes;
 import io.nextval.server.state.Holdings;
 import io.nextval.server.state.Holds;
@@ -21,7 +22,6 @@ import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.accounts.Grid;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;

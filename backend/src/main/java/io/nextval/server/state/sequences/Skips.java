@@ -2,9 +2,9 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.Account;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.Grid;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.accounts.Grid;
 
 import org.jspecify.annotations.Nullable;
 

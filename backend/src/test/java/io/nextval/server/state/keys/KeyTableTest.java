@@ -2,6 +2,8 @@ package io.nextval.server.state.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.state.KeyId;
+
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 

@@ -1,6 +1,4 @@
-package io.nextval.server.state.keys;
-
-import io.nextval.server.state.BrokenStateException;
+package io.nextval.server.state;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

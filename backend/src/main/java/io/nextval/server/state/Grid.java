@@ -1,4 +1,4 @@
-package io.nextval.server.state.accounts;
+package io.nextval.server.state;
 
 import org.jspecify.annotations.Nullable;
 
