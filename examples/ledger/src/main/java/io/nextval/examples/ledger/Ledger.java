@@ -8,9 +8,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Timestamp;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -27,7 +24,14 @@ import java.util.concurrent.TimeUnit;
 public final class Ledger {
     static final int WRITERS = 4;
     static final int ENTRIES_EACH = 50;
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    /** The server compares the times, so this machine's clock does not matter. */
+    private static final String OPEN_NUMBERS =
+            """
+            SELECT number, drawn_at < now() - interval '1 second' AS overdue
+              FROM nextval.numbers WHERE sequence_name = 'entry' AND state = 'open'
+            """;
+
     private static final long POLL_MILLIS = 20;
     private static final String HAS_ENDED = "55000";
 
@@ -61,6 +65,7 @@ public final class Ledger {
             writers.add(pool.submit(task(nextval -> transferMuch(nextval, writer))));
         }
         pool.submit(task(this::dieBeforeStoring)).get();
+        pool.submit(task(Ledger::skip)).get();
         writers.add(pool.submit(task(this::storeTooLate)));
 
         try (Connection nextval = DriverManager.getConnection(url)) {
@@ -116,6 +121,12 @@ public final class Ledger {
         System.out.println("The writer of number " + draw(nextval) + " dies before it stores");
     }
 
+    /** Leaves a skipped range, as the margin of a restore does. */
+    private static void skip(Connection nextval) throws SQLException {
+        long last = one(nextval, "SELECT advance('entry', 1000, 'example of a margin')");
+        System.out.println("The sequence skips to number " + last + ", as after a restore");
+    }
+
     /** As good as dead for the others; then it comes after all. */
     private void storeTooLate(Connection nextval) throws Exception {
         long number = draw(nextval);
@@ -133,16 +144,12 @@ public final class Ledger {
     private static boolean giveUpTheDead(Connection nextval) throws SQLException {
         boolean open = false;
         List<Long> dead = new ArrayList<>();
-        Timestamp limit = Timestamp.from(Instant.now().minus(PATIENCE));
         try (Statement statement = nextval.createStatement();
-                ResultSet row =
-                        statement.executeQuery(
-                                "SELECT number, drawn_at FROM nextval.numbers"
-                                        + " WHERE sequence_name = 'entry' AND state = 'open'")) {
+                ResultSet row = statement.executeQuery(OPEN_NUMBERS)) {
             while (row.next()) {
                 open = true;
-                if (row.getTimestamp(2).before(limit)) {
-                    dead.add(row.getLong(1));
+                if (row.getBoolean("overdue")) {
+                    dead.add(row.getLong("number"));
                 }
             }
         }

@@ -7,10 +7,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -20,11 +20,20 @@ import java.util.TreeMap;
 final class Replica {
     static final List<String> ACCOUNTS = List.of("alice", "bob", "carol", "dan");
     private static final long AT_FIRST = 100;
+    private static final String GAPS =
+            """
+            SELECT number, last_number, state FROM nextval.numbers
+             WHERE sequence_name = 'entry' AND state IN ('void', 'skipped') AND number > ?
+            """;
+
+    /** A void number or a skipped range: numbers that have no entry. */
+    private record Gap(long last, boolean skipped) {}
 
     private final Path entries;
     private final Map<String, Long> balances = new TreeMap<>();
     private long applied;
     private int voids;
+    private long skipped;
     private int refused;
 
     Replica(Path entries) {
@@ -34,36 +43,43 @@ final class Replica {
 
     /** Applies all entries up to which nothing can change any more. */
     void catchUp(Connection nextval) throws SQLException, IOException {
-        long last = numbers(nextval, "SELECT settled('entry')").iterator().next();
-        Set<Long> without =
-                numbers(
-                        nextval,
-                        "SELECT number FROM nextval.numbers"
-                                + " WHERE sequence_name = 'entry' AND state = 'void' AND number > ?",
-                        applied);
+        long last = settled(nextval);
+        Map<Long, Gap> gaps = gapsAfter(nextval, applied);
         while (applied < last) {
-            applied++;
-            if (without.contains(applied)) {
-                voids++;
+            long number = applied + 1;
+            Gap gap = gaps.get(number);
+            if (gap == null) {
+                apply(Files.readString(entries.resolve(Long.toString(number))));
+            } else if (gap.skipped()) {
+                skipped += gap.last() - applied;
             } else {
-                apply(Files.readString(entries.resolve(Long.toString(applied))));
+                voids++;
             }
+            applied = gap == null ? number : gap.last();
         }
     }
 
-    private static Set<Long> numbers(Connection nextval, String sql, Object... parameters)
-            throws SQLException {
-        try (PreparedStatement statement = nextval.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            Set<Long> numbers = new HashSet<>();
+    /** The number up to which none is open; 0 if there is none yet. */
+    private static long settled(Connection nextval) throws SQLException {
+        try (Statement statement = nextval.createStatement();
+                ResultSet row = statement.executeQuery("SELECT settled('entry')")) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+
+    /** The gaps after a number, by their first numbers. */
+    private static Map<Long, Gap> gapsAfter(Connection nextval, long number) throws SQLException {
+        try (PreparedStatement statement = nextval.prepareStatement(GAPS)) {
+            statement.setLong(1, number);
+            Map<Long, Gap> gaps = new HashMap<>();
             try (ResultSet row = statement.executeQuery()) {
                 while (row.next()) {
-                    numbers.add(row.getLong(1));
+                    boolean skipped = row.getString("state").equals("skipped");
+                    gaps.put(row.getLong("number"), new Gap(row.getLong("last_number"), skipped));
                 }
             }
-            return numbers;
+            return gaps;
         }
     }
 
@@ -80,6 +96,7 @@ final class Replica {
 
     @Override
     public String toString() {
-        return "%d numbers, %d void, %d refused, %s".formatted(applied, voids, refused, balances);
+        return "%d numbers, %d void, %d skipped, %d refused, %s"
+                .formatted(applied, voids, skipped, refused, balances);
     }
 }

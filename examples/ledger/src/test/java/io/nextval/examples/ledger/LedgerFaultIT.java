@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
 @Timeout(180)
 final class LedgerFaultIT {
     private static final String REPLICA =
-            "\\d+ numbers, \\d+ void, \\d+ refused, \\{alice=\\d+, bob=\\d+, carol=\\d+, dan=\\d+}";
+            "\\d+ numbers, \\d+ void, [1-9]\\d* skipped, \\d+ refused,"
+                    + " \\{alice=\\d+, bob=\\d+, carol=\\d+, dan=\\d+}";
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
