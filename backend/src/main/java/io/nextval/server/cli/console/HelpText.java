@@ -69,6 +69,12 @@ final class HelpText {
                       | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS\
                 """;
         statements.put(
+                "ADVANCE",
+                """
+                SELECT advance('name', n [, 'reason'])
+                Moves the sequence forward past n, never back, and keeps its idempotency keys.\
+                """);
+        statements.put(
                 "ALTER CLUSTER",
                 """
                 ALTER CLUSTER ADD HOST 'name'
@@ -78,7 +84,12 @@ final class HelpText {
                 """);
         statements.put(
                 "ALTER SEQUENCE",
-                "ALTER SEQUENCE [IF EXISTS] name option … [RESTART [[WITH] n]]\n" + options);
+                """
+                ALTER SEQUENCE [IF EXISTS] name option … [RESTART [[WITH] n]]
+                ALTER SEQUENCE name QUOTA [KEYS limit] [ACCOUNTS limit]
+                limit:  n | DEFAULT | UNLIMITED
+                """
+                        + options);
         statements.put("COMMENT", "COMMENT ON SEQUENCE name IS { 'text' | NULL }");
         statements.put("CREATE SCHEMA", "CREATE SCHEMA [IF NOT EXISTS] name");
         statements.put(
@@ -103,15 +114,21 @@ final class HelpText {
                 "NUMBER_FOR",
                 """
                 SELECT number_for('name', 'key')
-                The same key always gets the same number.\
+                The same idempotency key gets the same number, as long as the key is kept.\
                 """);
-        statements.put("SETVAL", "SELECT setval('name', n [, is_called])");
+        statements.put(
+                "SETVAL",
+                """
+                SELECT setval('name', n [, is_called])
+                Forgets the idempotency keys of a sequence without accounts; see \\h advance.\
+                """);
         statements.put(
                 "SELECT",
                 """
                 SELECT … FROM pg_sequences [WHERE …] [ORDER BY …] [LIMIT n]
                   also: information_schema.sequences, information_schema.schemata,
-                  nextval.sequences, nextval.nodes, nextval.groups, nextval.settings\
+                  nextval.sequences, nextval.nodes, nextval.groups, nextval.settings,
+                  nextval.numbers, nextval.sequence_usage\
                 """);
         statements.put(
                 "SETTLE",

@@ -8,31 +8,38 @@ import java.util.Set;
 final class Keywords {
     static final List<String> ALL =
             List.of(
-                    ("ACCOUNTS ALL ALTER AND AS ASC BEGIN BETWEEN BIGINT BY CACHE"
-                                    + " CASCADE CLUSTER COMMENT COMMIT COUNT CREATE CURRENT CURRVAL"
-                                    + " CYCLE DESC DESCRIBE DISCARD DROP EXISTS EXPLAIN FOR FORGET"
-                                    + " FROM GENERATE_SERIES GROUP HAVING IF IN INCREMENT INTEGER IS"
-                                    + " JOIN KEEP KEYS LASTVAL LIKE LIMIT MAXVALUE MINVALUE NEXT"
-                                    + " NEXTVAL NO NODE NOT NULL NUMBER_FOR OFFSET ON OR ORDER"
-                                    + " PREVIOUS READ REMOVE REPLICAS RESTART RESTRICT ROLLBACK"
-                                    + " SCHEMA SELECT SEQUENCE SEQUENCES SESSION SET SETTLE SETTLED"
-                                    + " SETVAL SHOW SMALLINT START TABLE TRANSACTION VALUE VALUES"
-                                    + " VOID WHERE WITH WITHOUT")
+                    ("ACCOUNTS ADVANCE ALL ALTER AND AS ASC BEGIN BETWEEN BIGINT"
+                                    + " BY CACHE CASCADE CLUSTER COMMENT COMMIT COUNT CREATE"
+                                    + " CURRENT CURRENT_DATE CURRVAL CYCLE DATE_TRUNC DEFAULT DESC"
+                                    + " DESCRIBE DISCARD DROP EXISTS EXPLAIN EXTRACT FOR FORGET"
+                                    + " FROM GENERATE_SERIES GROUP HAVING IF IN INCREMENT INTEGER"
+                                    + " INTERVAL IS JOIN KEEP KEYS LASTVAL LIKE LIMIT MAXVALUE"
+                                    + " MINVALUE NEXT NEXTVAL NO NODE NOT NOW NULL NUMBER_FOR"
+                                    + " OFFSET ON OR ORDER PREVIOUS QUOTA READ REMOVE REPLICAS"
+                                    + " RESTART RESTRICT ROLLBACK SCHEMA SELECT SEQUENCE SEQUENCES"
+                                    + " SESSION SET SETTLE SETTLED SETVAL SHOW SMALLINT START"
+                                    + " TABLE TO_CHAR TRANSACTION UNLIMITED VALUE VALUES VOID"
+                                    + " WHERE WITH WITHOUT")
                             .split(" ", -1));
 
     /** After these a person types a parenthesis, not a blank. */
     static final Set<String> FUNCTIONS =
             Set.of(
+                    "ADVANCE",
                     "COUNT",
                     "CURRVAL",
+                    "DATE_TRUNC",
+                    "EXTRACT",
                     "FORGET",
                     "GENERATE_SERIES",
                     "LASTVAL",
                     "NEXTVAL",
+                    "NOW",
                     "NUMBER_FOR",
                     "SETTLE",
                     "SETTLED",
                     "SETVAL",
+                    "TO_CHAR",
                     "VOID");
 
     private static final Set<String> SET = Set.copyOf(ALL);
