@@ -248,7 +248,9 @@ final class ImportCommand implements Callable<Integer> {
                         name,
                         DumpLoader.load(
                                 dump, charset, schemas, reading(), () -> open(target), writing(0)));
-        streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+        if (!dryRun) {
+streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+}
         return code;
     }
 

@@ -94,7 +94,7 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PairFile file = new PairFile(from.toString(), keyColumn, numberColumn);
+        PairFile file = new PairFile(from.toString().equals("-") ? "standard input" : from.toString(), keyColumn, numberColumn);
         List<Pair> pairs = read(file);
         try (Connection cluster = connection.connect(streams, environment)) {
             QualifiedName name = name(cluster);
@@ -118,10 +118,9 @@ final class ReconcileCommand implements Callable<Integer> {
             streams.out()
                     .printf(
                             Locale.ROOT,
-                            "%s: %d new keys %s, %d known already, %d rows without a number%n",
+                            "%s: new keys %s: %d; known already: %d; rows without a number: %d%n",
                             name.toSql(),
-                            reconciler.unknown(),
-                            dryRun ? "would be loaded" : "loaded",
+                            dryRun ? "to load" : "loaded", reconciler.unknown(),
                             reconciler.size() - reconciler.unknown(),
                             file.withoutNumber());
             return 0;

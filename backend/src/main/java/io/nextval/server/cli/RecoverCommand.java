@@ -180,8 +180,9 @@ final class RecoverCommand implements Callable<Integer> {
                 .println(
                         "Next: "
                                 + start(node)
-                                + "\nThen restart the applications, and let other nodes join.\n"
-                                + DumpMarks.LOST_KEYS.formatted("the last entry in this log"));
+                                + "\n"
+ + DumpMarks.LOST_KEYS.formatted("the last entry in this log")
+ + "\nThen restart the applications, and let other nodes join.");
     }
 
     private String start(StoppedNode node) {

@@ -55,7 +55,9 @@ class SnapshotFuzzTest {
             assertThat(e).hasMessageStartingWith("snapshot: ");
             return false;
         }
-        assertThat(state.snapshot()).isEqualTo(bytes);
+        byte[] again = state.snapshot();
+// Format 8 has log times in its accounts, which are dropped when it is read.
+assertThat(again).isEqualTo(bytes[4] == 8 ? GroupState.restore(again).snapshot() : bytes);
         return true;
     }
 

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.console;
 
+import java.util.regex.Pattern;
+
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.dump.Dialect;
 
@@ -16,6 +18,9 @@ import java.util.List;
  */
 public final class ScriptRun {
     private static final int CREATIONS_MAX = 5_000;
+
+/** What only a script for Nextval has. */
+private static final Pattern OWN_WORDS = Pattern.compile("(?i)-- Nextval dump|\\b(number_for|advance|settled?)\\s*\\(|\\bWITH ACCOUNTS\\b");
 
     /** A statement, and what is printed before its error. */
     record Placed(String sql, String where) {}
@@ -121,7 +126,7 @@ public final class ScriptRun {
     /** The first statement that is not ours tells whether the text is another database's. */
     private void advise(String beginning, @Nullable String name) {
         List<Dialect> dialects = Dialect.of(beginning);
-        if (dialects.size() == 1) {
+        if (dialects.size() == 1 && !OWN_WORDS.matcher(beginning).find()) {
             String file = name == null ? "FILE" : name;
             session.output()
                     .printError(

@@ -124,9 +124,9 @@ final class ConflictsIT {
         assertThat(Sql.rows(here, "SELECT keys FROM nextval.sequence_usage")).containsExactly("2");
 
         assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out())
-                .contains("2 new keys loaded, 1 known");
+                .contains("loaded: 2; known already: 1");
         assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out())
-                .contains("0 new keys loaded, 3 known");
+                .contains("loaded: 0; known already: 3");
         assertThat(Sql.rows(here, "SELECT number_for('s', 'D')")).containsExactly("7");
         assertThat(Sql.rows(here, "SELECT number_for('s', 'E')")).containsExactly("13");
     }

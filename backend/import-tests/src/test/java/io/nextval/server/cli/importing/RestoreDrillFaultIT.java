@@ -71,7 +71,7 @@ final class RestoreDrillFaultIT {
                 shop.unwrap(PGConnection.class).getCopyAPI().copyOut("COPY invoices TO STDOUT (FORMAT csv, HEADER)", out);
             }
             assertThat(run("reconcile", url, "--sequence=invoices", "--from", pairs.toString(), "--key-column=order_id").out())
-                    .contains("29 new keys loaded, 40 known already");
+                    .contains("loaded: 29; known already: 40");
 
             try (Connection cluster = DriverManager.getConnection(url)) {
                 invoice(cluster, shop, 1, 80); // Every order is retried, and ten are new.
