@@ -249,8 +249,8 @@ final class ImportCommand implements Callable<Integer> {
                         DumpLoader.load(
                                 dump, charset, schemas, reading(), () -> open(target), writing(0)));
         if (!dryRun) {
-streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
-}
+            streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+        }
         return code;
     }
 

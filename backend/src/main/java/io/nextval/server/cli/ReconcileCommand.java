@@ -94,7 +94,11 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PairFile file = new PairFile(from.toString().equals("-") ? "standard input" : from.toString(), keyColumn, numberColumn);
+        PairFile file =
+                new PairFile(
+                        from.toString().equals("-") ? "standard input" : from.toString(),
+                        keyColumn,
+                        numberColumn);
         List<Pair> pairs = read(file);
         try (Connection cluster = connection.connect(streams, environment)) {
             QualifiedName name = name(cluster);
@@ -120,7 +124,8 @@ final class ReconcileCommand implements Callable<Integer> {
                             Locale.ROOT,
                             "%s: new keys %s: %d; known already: %d; rows without a number: %d%n",
                             name.toSql(),
-                            dryRun ? "to load" : "loaded", reconciler.unknown(),
+                            dryRun ? "to load" : "loaded",
+                            reconciler.unknown(),
                             reconciler.size() - reconciler.unknown(),
                             file.withoutNumber());
             return 0;

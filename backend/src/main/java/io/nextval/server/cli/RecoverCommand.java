@@ -181,8 +181,8 @@ final class RecoverCommand implements Callable<Integer> {
                         "Next: "
                                 + start(node)
                                 + "\n"
- + DumpMarks.LOST_KEYS.formatted("the last entry in this log")
- + "\nThen restart the applications, and let other nodes join.");
+                                + DumpMarks.LOST_KEYS.formatted("the last entry in this log")
+                                + "\nThen restart the applications, and let other nodes join.");
     }
 
     private String start(StoppedNode node) {

@@ -147,7 +147,8 @@ public final class NodeGroups implements AutoCloseable {
         RaftNode opened = open(known);
         raft = opened;
         port.announce(peerList(known));
-        Successors successors = new Successors(others, opened.members(), opened::diskOverdue);
+        Successors successors =
+                new Successors(config.id(), others, opened.members(), opened::diskOverdue);
         port.answerWith(
                 new NodeAnswers(
                         () -> introduction(incarnation),

@@ -19,14 +19,16 @@ final class Reach {
     private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
+    private final String id;
     private final OtherNodes others;
 
-    /** When the latest question was sent that each node, this one included, has answered. */
+    /** When the latest question was sent that each other node has answered. */
     private final Map<String, Long> reachedNanos = new ConcurrentHashMap<>();
 
     private final AtomicLong askNotBefore = new AtomicLong(System.nanoTime());
 
-    Reach(OtherNodes others) {
+    Reach(String id, OtherNodes others) {
+        this.id = id;
         this.others = others;
     }
 
@@ -43,7 +45,7 @@ final class Reach {
                         .map(reachedNanos::get)
                         .filter(at -> at != null && now - at < FRESH_NANOS)
                         .count();
-        return 2 * reached > voters.size();
+        return 2 * (reached + (voters.contains(id) ? 1 : 0)) > voters.size();
     }
 
     /** Any question does that makes no node ask in turn. */

@@ -42,9 +42,10 @@ final class Successors {
     /**
      * @param groups of this node
      */
-    Successors(OtherNodes others, List<GroupMember> groups, BooleanSupplier diskOverdue) {
+    Successors(
+            String id, OtherNodes others, List<GroupMember> groups, BooleanSupplier diskOverdue) {
         this.others = others;
-        this.reach = new Reach(others);
+        this.reach = new Reach(id, others);
         this.groups = groups;
         this.diskOverdue = diskOverdue;
         others.answerWith(OtherNodes.WHICH_LEADS, this::own);

@@ -1,5 +1,6 @@
 package io.nextval.server.state;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
@@ -15,7 +16,9 @@ import java.util.SplittableRandom;
  * Whatever the bytes are, they are a snapshot, and then this very one, or the format's exception.
  */
 class SnapshotFuzzTest {
-    private static final byte[][] SNAPSHOTS = {snapshot(0, 3), snapshot(1, 4), snapshot(1, 5)};
+    private static final byte[][] SNAPSHOTS = {
+        snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest()
+    };
 
     @Property(tries = 20_000)
     void randomBytesAreRefused(@ForAll byte[] bytes) {
@@ -56,8 +59,8 @@ class SnapshotFuzzTest {
             return false;
         }
         byte[] again = state.snapshot();
-// Format 8 has log times in its accounts, which are dropped when it is read.
-assertThat(again).isEqualTo(bytes[4] == 8 ? GroupState.restore(again).snapshot() : bytes);
+        // Format 8 has log times in its accounts, which are dropped when it is read.
+        assertThat(again).isEqualTo(bytes[4] == 8 ? GroupState.restore(again).snapshot() : bytes);
         return true;
     }
 
@@ -67,10 +70,20 @@ assertThat(again).isEqualTo(bytes[4] == 8 ? GroupState.restore(again).snapshot()
         return bytes;
     }
 
+    /** One in format 9, which has dates, skipped ranges and quotas. */
+    private static byte[] newest() {
+        byte[] bytes = snapshot(1, new RandomHistory(6, false).withBudgets(), 80);
+        assertThat(bytes[4]).isEqualTo((byte) 9);
+        return bytes;
+    }
+
     private static byte[] snapshot(int group, long seed) {
-        RandomHistory history = new RandomHistory(seed, group == 0);
+        return snapshot(group, new RandomHistory(seed, group == 0), 40);
+    }
+
+    private static byte[] snapshot(int group, RandomHistory history, int batches) {
         GroupState state = GroupState.empty(group);
-        for (int i = 0; i < 40; i++) {
+        for (int i = 0; i < batches; i++) {
             Batch batch = history.nextBatch();
             history.answered(batch, state.apply(batch));
         }

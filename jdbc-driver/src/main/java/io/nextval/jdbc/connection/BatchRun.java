@@ -152,7 +152,7 @@ final class BatchRun {
                     connection.client().numbersOfKeys(programs, parameters, statement.deadline);
             for (int i = 0; i < results.size(); i++) {
                 keyRows.add(programs.get(i), new ListedRows(results.get(i).rows()));
-                statement.warn(results.get(i).notices());
+
                 statement.warnOfKey(results.get(i).notices());
                 counts[from + i] = SUCCESS_NO_INFO;
             }

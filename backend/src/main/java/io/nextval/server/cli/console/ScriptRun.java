@@ -1,7 +1,5 @@
 package io.nextval.server.cli.console;
 
-import java.util.regex.Pattern;
-
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.dump.Dialect;
 
@@ -11,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Runs statements and console commands from text. It counts them, so that a person can be told how
@@ -19,8 +18,10 @@ import java.util.List;
 public final class ScriptRun {
     private static final int CREATIONS_MAX = 5_000;
 
-/** What only a script for Nextval has. */
-private static final Pattern OWN_WORDS = Pattern.compile("(?i)-- Nextval dump|\\b(number_for|advance|settled?)\\s*\\(|\\bWITH ACCOUNTS\\b");
+    /** What only a script for Nextval has. */
+    private static final Pattern OWN_WORDS =
+            Pattern.compile(
+                    "(?i)-- Nextval dump|\\b(number_for|advance|settled?)\\s*\\(|\\bWITH ACCOUNTS\\b");
 
     /** A statement, and what is printed before its error. */
     record Placed(String sql, String where) {}

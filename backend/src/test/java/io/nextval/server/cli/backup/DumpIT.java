@@ -107,6 +107,7 @@ final class DumpIT {
     private static String contents(String dump) {
         return dump.lines()
                 .filter(line -> !line.startsWith("-- Nextval dump") && !line.contains(" boss "))
+                .map(line -> line.replaceFirst("; SHA-256 .*", ""))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -141,7 +142,8 @@ final class DumpIT {
                     .isEqualTo("rw-------");
             String dump = Files.readString(file);
             assertThat(dump)
-                    .endsWith("\n-- End of the Nextval dump: 3 users, 2 schemas, 9 sequences\n");
+                    .matches(
+                            "(?s).*\n-- End of the Nextval dump: 3 users, 2 schemas, 9 sequences; SHA-256 \\p{XDigit}{64}\n");
 
             Run.of("sql", url(fresh), "-q", "-f", file.toString()).done();
             Run.of("import", "--from", file.toString(), "--to", url(other)).done();
