@@ -15,7 +15,7 @@ final class IdempotencyKey {
     private IdempotencyKey() {}
 
     static boolean isIn(HttpCall call) {
-        return call.headers().contains(HEADER) || call.parameters().containsKey(PARAMETER);
+        return !headers(call).isEmpty() || call.parameters().containsKey(PARAMETER);
     }
 
     /**
@@ -28,7 +28,7 @@ final class IdempotencyKey {
         if (parameter != null && parameter.isEmpty()) {
             throw Parameters.invalid("key is empty: is the variable set?");
         }
-        List<String> headers = call.headers().getAll(HEADER);
+        List<String> headers = headers(call);
         if (headers.isEmpty()) {
             return parameter;
         } else if (headers.size() > 1) {
@@ -42,6 +42,12 @@ final class IdempotencyKey {
                             + " header and the parameter key differ; send only one of them");
         }
         return header;
+    }
+
+    /** Some clients use the older name with X- in front. */
+    private static List<String> headers(HttpCall call) {
+        List<String> values = call.headers().getAll(HEADER);
+        return values.isEmpty() ? call.headers().getAll("X-" + HEADER) : values;
     }
 
     private static String fromHeader(String value) throws SQLDataException {

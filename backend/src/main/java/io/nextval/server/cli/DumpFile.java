@@ -26,7 +26,7 @@ record DumpFile(Path path, @Nullable Charset encoding, @Nullable Dialect dialect
         }
         Path path;
         try {
-            path = Path.of(from);
+            path = Path.of(from.equals("-") ? "/dev/stdin" : from);
         } catch (InvalidPathException e) {
             return null;
         }

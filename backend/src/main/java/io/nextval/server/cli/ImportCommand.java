@@ -24,7 +24,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -225,7 +224,8 @@ final class ImportCommand implements Callable<Integer> {
         if (DumpMarks.isDump(file, encoding)) {
             return load(file, encoding, file.toString());
         }
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+
+        try (InputStream in = new BufferedInputStream(TextFile.bytes(file))) {
             if (DumpMarks.begins(in)) { // from a pipe
                 return load(
                         DumpMarks.spool(TextFile.buffered(in, file.toString()), file.toString()),

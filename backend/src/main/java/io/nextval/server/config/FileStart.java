@@ -28,7 +28,8 @@ record FileStart(@Nullable Charset charset, int markBytes) {
     private static final Map<String, String> PACKED =
             Map.of(
                     "\u001f\u008b", "compressed by gzip; gunzip -k %s makes it plain text",
-                    "PK\u0003\u0004", "a zip file; unzip %s makes it plain text",
+                    "PK\u0003\u0004",
+                            "a zip file; unzip %s makes it plain text. If it is a spreadsheet, save it as CSV",
                     "BZh", "compressed by bzip2; bunzip2 -k %s makes it plain text",
                     "\u00fd7zXZ", "compressed by xz; unxz -k %s makes it plain text",
                     "(\u00b5/\u00fd", "compressed by zstd; unzstd %s makes it plain text",

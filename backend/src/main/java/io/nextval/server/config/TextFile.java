@@ -3,12 +3,14 @@ package io.nextval.server.config;
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 
 /**
  * Text that people wrote or saved, in whatever way their system does: UTF-8 and UTF-16, with a
@@ -20,7 +22,7 @@ public final class TextFile {
 
     /** Opens a file whose encoding is found out. */
     public static BufferedReader open(Path file) throws IOException {
-        return buffered(Files.newInputStream(file), file.toString());
+        return buffered(bytes(file), file.toString());
     }
 
     /**
@@ -30,8 +32,7 @@ public final class TextFile {
      */
     public static BufferedReader open(Path file, @Nullable Charset encoding) throws IOException {
         TextReader.Mode mode = TextReader.Mode.STRICT_WITH_OPTION;
-        return new BufferedReader(
-                new TextReader(Files.newInputStream(file), file.toString(), encoding, mode));
+        return new BufferedReader(new TextReader(bytes(file), file.toString(), encoding, mode));
     }
 
     /**
@@ -40,6 +41,13 @@ public final class TextFile {
      */
     public static Reader withBytes(InputStream in, String name, @Nullable Charset encoding) {
         return new TextReader(in, name, encoding, TextReader.Mode.KEEP_BYTES);
+    }
+
+    /** Opens a file or a pipe; the stream of {@link Files} seeks, which a pipe refuses. */
+    public static InputStream bytes(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).isOther()
+                ? new FileInputStream(file.toFile())
+                : Files.newInputStream(file);
     }
 
     /** A stream of text. It gives what has come, and does not wait for more. */

@@ -187,6 +187,7 @@ final class SequenceApiIT {
         assertThat(raw(next, "", header + "8e03978e-40d5")).isEqualTo("200 1");
         assertThat(raw(next, "", "idempotency-key:  \"8e03978e-40d5\" ")).isEqualTo("200 1");
         assertThat(raw(next, "key=8e03978e-40d5")).isEqualTo("200 1");
+        assertThat(raw(next, "", "X-" + header + "8e03978e-40d5")).isEqualTo("200 1");
         assertThat(raw(next, "key=8e03978e-40d5", header + "8e03978e-40d5")).isEqualTo("200 1");
         assertThat(raw(next, "", header + "\" a+%41\\\"\\\\\"")).isEqualTo("200 2");
         assertThat(raw(next, "key=" + encoded(" a+%41\"\\"))).isEqualTo("200 2");

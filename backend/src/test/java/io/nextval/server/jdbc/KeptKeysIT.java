@@ -162,4 +162,19 @@ class KeptKeysIT {
         Sql.execute(url, "ALTER SEQUENCE s QUOTA ACCOUNTS UNLIMITED");
         assertThat(value("SELECT number_for('s', 'd')")).isEqualTo("5");
     }
+
+    @Test
+    void aQueryFindsAKeyByAnySpellingOfItsUuid() throws SQLException {
+        String uuid = "'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11'::uuid";
+        Sql.execute(url, "CREATE SEQUENCE s WITH ACCOUNTS");
+        value("SELECT number_for('s', " + uuid + ")");
+        assertThat(Sql.rows(url, "SELECT number FROM nextval.numbers WHERE key = " + uuid))
+                .containsExactly("1");
+        assertThat(
+                        Sql.failure(
+                                        url,
+                                        "SELECT number FROM nextval.numbers WHERE key = 'zz'::uuid")
+                                .getSQLState())
+                .isEqualTo("22P02");
+    }
 }

@@ -1,5 +1,7 @@
 package io.nextval.server.catalog.value;
 
+import io.nextval.sql.KeyText;
+import io.nextval.sql.SqlException;
 import io.nextval.wire.ValueText;
 
 import org.apache.calcite.rel.type.RelDataType;
@@ -24,7 +26,13 @@ public final class QueryCasts {
     /** Casts to a type with its precision and scale, as an explicit CAST does. */
     public static @Nullable Object cast(@Nullable Object value, RelDataType type) {
         Object cast = cast(value, Types.nameOf(type));
-        if (cast instanceof BigDecimal number && Types.isConstrained(type)) {
+        if (cast instanceof String text && type.getSqlTypeName() == SqlTypeName.UUID) {
+            try {
+                return KeyText.uuid(text, 0);
+            } catch (SqlException e) {
+                throw badText("uuid", text);
+            }
+        } else if (cast instanceof BigDecimal number && Types.isConstrained(type)) {
             return fitted(number, type);
         }
         return cast instanceof String text

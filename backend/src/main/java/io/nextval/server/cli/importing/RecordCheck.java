@@ -60,7 +60,7 @@ final class RecordCheck implements Records.Sink {
                                 name,
                                 String.join("; ", named)
                                         + (check.withMore.contains(name) ? "; and more" : "")
-                                        + ". Leave it out with --exclude, or drop the sequence here first"));
+                                        + ". Leave it out with --exclude, or rename the sequence here first"));
         return refusals;
     }
 

@@ -36,6 +36,10 @@ public final class PairFile {
             Pattern.compile("\"?sep=(.)\"?\\R", Pattern.CASE_INSENSITIVE);
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
 
+    private static final Pattern TOTAL =
+            Pattern.compile(
+                    "(?iu)\\s*(grand |sub|gesamt|zwischen)?(total|totale?|totaal|sum|summe|somme|suma|gesamt|ergebnis)\\s*:?\\s*");
+
     private final String name;
     private final @Nullable String keyColumn;
     private final @Nullable String numberColumn;
@@ -177,7 +181,7 @@ public final class PairFile {
             throw wrong(
                     line,
                     width < 2
-                            ? "there is one column, and a key and a number need two"
+                            ? "the first row has one cell, and a key and a number need two; delete any title above the table"
                             : "cannot tell which of "
                                     + first
                                     + " are the key and the number; name them with --key-column and --number-column");
@@ -213,6 +217,8 @@ public final class PairFile {
         if (cell.isEmpty()) {
             throw wrong(
                     line, "the key is empty; leave out rows whose number was drawn without a key");
+        } else if (TOTAL.matcher(cell).matches()) {
+            throw wrong(line, LogText.quoted(cell) + " looks like a row of totals; delete it");
         } else if (Cells.isRounded(cell)) {
             throw wrong(
                     line,

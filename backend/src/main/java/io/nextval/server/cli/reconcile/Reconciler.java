@@ -68,6 +68,7 @@ public final class Reconciler {
             }
         }
         checkKeys();
+        checkStart();
         checkPosition();
         if (conflicts.isEmpty() && definition.accounts()) {
             checkAccounts();
@@ -97,6 +98,24 @@ public final class Reconciler {
                 conflict(pair, "the number has another key here");
             } else if (number == null) {
                 unknown.add(pair);
+            }
+        }
+    }
+
+    private void checkStart() {
+        for (Pair pair : unknown) {
+            if (!definition.cycle()
+                    && Long.compare(pair.number(), definition.start())
+                                    * Long.signum(definition.increment())
+                            < 0) {
+                conflict(
+                        pair,
+                        "the sequence starts at "
+                                + definition.start()
+                                + "; if the number is right, first run ALTER SEQUENCE "
+                                + name.toSql()
+                                + " START WITH "
+                                + pairs.get(0).number());
             }
         }
     }

@@ -71,11 +71,11 @@ final class AccountAnswers {
                         + last
                         + " was drawn or skipped",
                 "No number may have two accounts.",
-                "Go on behind "
+                "Choose a value after "
                         + last
-                        + ", or end the accounts: ALTER SEQUENCE "
+                        + ". Going back needs ALTER SEQUENCE "
                         + name.display()
-                        + " WITHOUT ACCOUNTS.");
+                        + " WITHOUT ACCOUNTS, which deletes all its accounts.");
     }
 
     static Answer tooManyAtOnce(SequenceName name, long count) {

@@ -15,9 +15,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Dumps, imports and reconciliations that must be refused before they change anything. */
 @Timeout(120)
@@ -98,6 +101,42 @@ final class ConflictsIT {
                 .contains("would get a new number");
     }
 
+    /** Runs a command that reads the text from a named pipe, which is its last argument. */
+    private Run piped(String text, String... args) throws Exception {
+        Path pipe = folder.resolve(UUID.randomUUID().toString());
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        CompletableFuture<Path> writer =
+                CompletableFuture.supplyAsync(
+                        () -> assertDoesNotThrow(() -> Files.writeString(pipe, text)));
+        Run run =
+                Run.of(
+                        Stream.concat(Stream.of(args), Stream.of(pipe.toString()))
+                                .toArray(String[]::new));
+        assertThat(writer).as(run.err()).succeedsWithin(Duration.ofSeconds(30));
+        return run;
+    }
+
+    @Test
+    void dumpsAndPairsMayComeThroughAPipe() throws Exception {
+        create(old, "WITH ACCOUNTS", "A", "B");
+        String whole = Files.readString(dump());
+        assertThat(
+                        piped(
+                                        whole.replace("START WITH 13", "START WITH 12"),
+                                        "import",
+                                        "--to",
+                                        here,
+                                        "--from")
+                                .err())
+                .contains("damaged");
+        piped(whole, "import", "--to", here, "--from").done();
+        piped("C,3\n", "reconcile", here, "--sequence", "s", "--from").done();
+        piped("CREATE SEQUENCE t START 7;\n", "import", "--margin=0", "--to", here, "--from")
+                .done();
+        assertThat(Sql.rows(here, "SELECT number_for('s', 'C')")).containsExactly("3");
+        assertThat(Sql.next(here, "t")).isEqualTo(7);
+    }
+
     private Run reconcile(String csv) throws IOException {
         Path file = Files.writeString(folder.resolve("pairs.csv"), csv);
         return Run.of("reconcile", here, "--sequence", "s", "--from", file.toString());
@@ -110,11 +149,18 @@ final class ConflictsIT {
         Run.of("sql", here, "-q", "-f", dump().toString()).done();
 
         Map.of(
-                        "A,5", "the key has number 1 here",
-                        "Z,2", "the number has another key here",
-                        "C,4", "gives the key number",
-                        "D,3", "gives the number another key",
-                        "D,13", "would issue this number again")
+                        "A,5",
+                        "the key has number 1 here",
+                        "Z,2",
+                        "the number has another key here",
+                        "C,4",
+                        "gives the key number",
+                        "D,3",
+                        "gives the number another key",
+                        "D,-4",
+                        "the sequence starts at 1",
+                        "D,13",
+                        "would issue this number again")
                 .forEach(
                         (row, conflict) -> {
                             Run run = assertDoesNotThrow(() -> reconcile("C,3\n" + row + "\n"));

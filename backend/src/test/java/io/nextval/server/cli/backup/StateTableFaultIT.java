@@ -54,14 +54,16 @@ final class StateTableFaultIT {
 
         assertCopies(state, cluster.url(), "current");
 
-        // The log is cut behind a snapshot, so the only node that stays has installed one.
+        // The log is cut behind a snapshot, so the nodes that stay have installed one.
         Sql.execute(cluster.url(), "CREATE SEQUENCE filler");
         for (int i = 0; i < 200; i++) {
             Sql.next(cluster.url(), "filler");
         }
         NodeProcess second = cluster.join(NodeAddress.create("n2", clusters.newFolder()));
-        cluster.awaitMembers(2);
-        assertThat(second.log()).contains("group 1: installed snapshot");
+        NodeProcess third = cluster.join(NodeAddress.create("n3", clusters.newFolder()));
+        cluster.awaitMembers(3);
+        assertThat(List.of(second.log(), third.log()))
+                .allMatch(log -> log.contains("group 1: installed snapshot"));
         state.assertKept("snapshot installation", cluster.url(List.of(second)));
         TestCluster.onceAllAreSeen(
                 () -> {
@@ -72,7 +74,7 @@ final class StateTableFaultIT {
         cluster.forget(first);
         state.assertKept("node replacement", cluster.url());
 
-        second.kill();
+        cluster.killAll();
         Path data = second.address().data();
         Run recovery =
                 Run.of("recover", "--data", data.toString(), "--margin", "70", "--yes").done();

@@ -51,6 +51,8 @@ final class PairFileTest {
                 "a;1~b;2,5 # :2: \"2,5\" is not a whole number",
                 "a;1.000 # :1: the number may have a thousands separator",
                 "a,1~b,c,2 # :2: the row has 3 cells",
+                "a,1~b,2~Total,3 # :3: \"Total\" looks like a row of totals",
+                "Report,~a,1 # :1: the first row has one cell",
                 "a,1~,2 # :2: the key is empty",
                 "a,1~\"b,2 # :2: a quoted cell is not closed",
                 "a,9223372036854775808 # :1:",
