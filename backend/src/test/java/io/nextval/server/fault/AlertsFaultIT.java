@@ -188,7 +188,14 @@ class AlertsFaultIT {
         String settings = page.substring(begin, page.indexOf("```", begin));
         assertThat(settings).contains(PAGES_NODES);
         TestAuthority authority = new TestAuthority(folder, "ca");
-        NodeProcess node = clusters.start(1, certificate(authority, "60")).nodes().get(0);
+        TestCluster cluster = clusters.start(1, certificate(authority, "60"));
+        NodeProcess node = cluster.nodes().get(0);
+        Sql.execute(cluster.url(), "CREATE USER prometheus PASSWORD 'secret'");
+        TestCluster.onceAllAreSeen(
+                () -> {
+                    Sql.execute(cluster.url(), "GRANT pg_monitor TO prometheus");
+                    return true;
+                });
         Files.copy(RULES, folder.resolve(RULES.getFileName()));
         Files.writeString(folder.resolve("password"), "secret");
         String target = "'127.0.0.1:" + node.address().httpPort() + "'";
