@@ -271,9 +271,6 @@ assertThat(value(admin, "SELECT void('receipts', " + i + ", '" + "r".repeat(1000
                 URI.create("http://127.0.0.1:" + address.httpPort() + path)
                         .toURL()
                         .openConnection();
-        byte[] login = ("admin:" + PASSWORD).getBytes(StandardCharsets.UTF_8);
-        connection.setRequestProperty(
-                "Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         try (InputStream body = connection.getInputStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
