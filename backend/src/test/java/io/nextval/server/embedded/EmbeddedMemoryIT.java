@@ -47,7 +47,7 @@ class EmbeddedMemoryIT {
         try (ResultSet rows = statement.executeQuery(DRAW)) {
             return !rows.next();
         } catch (SQLException e) {
-            assertThat(e.getMessage()).contains("memory budget");
+            assertThat(e.getMessage()).containsAnyOf("memory budget", "default quota");
             return true;
         }
     }

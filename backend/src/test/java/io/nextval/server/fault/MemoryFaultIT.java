@@ -86,8 +86,8 @@ class MemoryFaultIT {
         absent.terminate();
 
         assertOthersGoOnBesideAFullSequence(admin, user);
-Sql.execute(admin, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED ACCOUNTS UNLIMITED");
-SQLException refusal = fill(user, "invoices");
+        Sql.execute(admin, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED ACCOUNTS UNLIMITED");
+        SQLException refusal = fill(user, "invoices");
 
         assertThat(refusal.getSQLState()).as(refusal.toString()).isEqualTo("54000");
         assertThat(refusal.getMessage()).contains("memory budget");
@@ -120,20 +120,36 @@ SQLException refusal = fill(user, "invoices");
     }
 
     /** By default one sequence cannot take the whole budget. */
-private void assertOthersGoOnBesideAFullSequence(String admin, String user) throws Exception {
-SQLException refusal = fill(user, "invoices");
-assertThat(refusal.getSQLState()).as(refusal.toString()).isEqualTo("54000");
-assertThat(refusal.getMessage()).contains("default quota").doesNotContain("forget");
-assertThat(Sql.failure(user, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED").getSQLState()).isEqualTo("42501");
+    private void assertOthersGoOnBesideAFullSequence(String admin, String user) throws Exception {
+        SQLException refusal = fill(user, "invoices");
+        assertThat(refusal.getSQLState()).as(refusal.toString()).isEqualTo("54000");
+        assertThat(refusal.getMessage()).contains("default quota").doesNotContain("forget");
+        assertThat(Sql.failure(user, "ALTER SEQUENCE invoices QUOTA KEYS UNLIMITED").getSQLState())
+                .isEqualTo("42501");
 
-Sql.execute(admin, "CREATE SEQUENCE receipts WITH ACCOUNTS");
-for (int i = 1; i <= 50; i++) {
-assertThat(value(admin, "SELECT number_for('receipts', '" + "k".repeat(1000) + i + "')")).isEqualTo(String.valueOf(i));
-assertThat(value(admin, "SELECT void('receipts', " + i + ", '" + "r".repeat(1000) + "')")).isEqualTo("1");
-}
-}
+        Sql.execute(admin, "CREATE SEQUENCE receipts WITH ACCOUNTS");
+        for (int i = 1; i <= 50; i++) {
+            assertThat(
+                            value(
+                                    admin,
+                                    "SELECT number_for('receipts', '"
+                                            + "k".repeat(1000)
+                                            + i
+                                            + "')"))
+                    .isEqualTo(String.valueOf(i));
+            assertThat(
+                            value(
+                                    admin,
+                                    "SELECT void('receipts', "
+                                            + i
+                                            + ", '"
+                                            + "r".repeat(1000)
+                                            + "')"))
+                    .isEqualTo("1");
+        }
+    }
 
-/** The harness's own wait cannot log in. */
+    /** The harness's own wait cannot log in. */
     private static void start(List<NodeProcess> nodes) {
         nodes.forEach(NodeProcess::start);
         for (NodeProcess node : nodes) {

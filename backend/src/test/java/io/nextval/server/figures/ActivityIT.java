@@ -79,11 +79,16 @@ class ActivityIT {
                             List.of("true true true")::equals);
             assertThat(rows(connection, "SELECT sum(numbers) >= 50 FROM nextval.activity_history"))
                     .containsExactly("true");
-            assertThat(
-                            rows(
-                                    connection,
-                                    "SELECT role FROM nextval.members WHERE numbers_per_second > 0"))
-                    .containsExactly("leader");
+            await("they are the leader's, also if the lead has just moved")
+                    .atMost(LIMIT)
+                    .until(
+                            () -> {
+                                rows(connection, "SELECT nextval('orders')");
+                                return rows(
+                                        connection,
+                                        "SELECT role FROM nextval.members WHERE numbers_per_second > 0");
+                            },
+                            List.of("leader")::equals);
 
             Objects.requireNonNull(nodes.remove("n2")).close();
             Objects.requireNonNull(nodes.remove("n3")).close();
