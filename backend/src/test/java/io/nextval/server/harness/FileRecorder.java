@@ -36,7 +36,9 @@ public final class FileRecorder implements AutoCloseable {
         /** The bytes were sent through a socket with the local port {@code number}. */
         SEND,
         /** A note of the test. */
-        NOTE
+        NOTE,
+        /** A hard link was created; the bytes are as for a rename. */
+        LINK
     }
 
     /** One record; {@code position} is its offset in the trace. */

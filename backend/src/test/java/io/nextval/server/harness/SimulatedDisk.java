@@ -105,11 +105,15 @@ public final class SimulatedDisk {
                 inodes.put(event.inode(), created);
                 link(event, created, null, name(event.text()));
             }
-            case RENAME, DELETE -> {
+            case RENAME, DELETE, LINK -> {
                 List<Name> names = event.text().lines().map(this::name).toList();
                 Name from = names.get(0);
                 Inode moved = Objects.requireNonNull(from.parent.children.get(from.name));
-                link(event, moved, from, names.size() > 1 ? names.get(1) : null);
+                link(
+                        event,
+                        moved,
+                        event.type() == FileRecorder.Type.LINK ? null : from,
+                        names.size() > 1 ? names.get(1) : null);
             }
             case WRITE -> change(event, content -> content.written(number, event.bytes()));
             case TRUNCATE -> change(event, content -> content.truncated(number));

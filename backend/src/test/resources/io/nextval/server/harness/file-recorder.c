@@ -24,7 +24,7 @@
 #include <unistd.h>
 
 /* The codes of FileRecorder.Type. */
-enum { CREATE, MKDIR, WRITE, TRUNCATE, SYNC, RENAME, DELETE, SEND };
+enum { CREATE, MKDIR, WRITE, TRUNCATE, SYNC, RENAME, DELETE, SEND, NOTE, LINK };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static const char *data;
@@ -117,14 +117,19 @@ int mkdir(const char *path, mode_t mode) {
     RECORDED(real(path, mode), if (in_data(path)) made(path));
 }
 
-static void renamed(const char *from, const char *to) {
+static void two_paths(int type, const char *from, const char *to) {
     char both[2 * PATH_MAX];
-    record(RENAME, 0, 0, both, snprintf(both, sizeof both, "%s\n%s", from, to));
+    record(type, 0, 0, both, snprintf(both, sizeof both, "%s\n%s", from, to));
 }
 
 int rename(const char *from, const char *to) {
     REAL(rename);
-    RECORDED(real(from, to), if (in_data(from)) renamed(from, to));
+    RECORDED(real(from, to), if (in_data(from)) two_paths(RENAME, from, to));
+}
+
+int link(const char *from, const char *to) {
+    REAL(link);
+    RECORDED(real(from, to), if (in_data(from)) two_paths(LINK, from, to));
 }
 
 #define DELETING(name) \
