@@ -123,7 +123,9 @@ final class StateTableFaultIT {
                         withKeys
                                 ? StoredState.Written.WITHOUT_DATES
                                 : StoredState.Written.WITHOUT_KEYS);
-        assertCopies(state, cluster.url(), "released-" + withKeys);
+        if (withKeys) { // The first release has no dump.
+            assertCopies(state, cluster.url(), "released");
+        }
 
         node.terminate();
         cluster.install(Distribution.find(), node);
