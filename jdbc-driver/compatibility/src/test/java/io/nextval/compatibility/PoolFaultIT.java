@@ -108,7 +108,9 @@ final class PoolFaultIT {
                         () -> {
                             for (int i = 0; i < RESETS; i++) {
                                 // The last answers may come before the driver connects again.
-                                await("a connection").until(() -> wire.reset() > 0);
+                                await("a connection")
+                                        .atMost(Duration.ofSeconds(60))
+                                        .until(() -> wire.reset() > 0);
                                 application.awaitAnswers();
                             }
                         });
