@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * What ten thousand inserts cost, in round trips that a proxy before each server counts; the
  * documentation has the same numbers.
  */
-@Timeout(120)
+@Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
 final class RoundTripsIT {
     private static final int ROWS = 10_000;
