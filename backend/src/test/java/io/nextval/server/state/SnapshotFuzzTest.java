@@ -1,6 +1,5 @@
 package io.nextval.server.state;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;

@@ -1,9 +1,5 @@
 package io.nextval.server.soak.workloads;
 
-import java.util.Date;
-import java.time.Duration;
-import java.time.Instant;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.harness.Sql;
@@ -16,6 +12,8 @@ import io.nextval.server.soak.testbed.Testbed;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +24,16 @@ import java.util.stream.LongStream;
 
 /**
  * Draws numbers with accounts, and settles or voids each. {@code settled} never goes back and never
- * passes an open number, and in the end the accounts say exactly what the clients did, with dates of the wall clock. Numbers that {@code advance} skips are accounted for too.
+ * passes an open number, and in the end the accounts say exactly what the clients did, with dates
+ * of the wall clock. Numbers that {@code advance} skips are accounted for too.
  */
 final class AccountsLoad implements Load {
     /** Above the largest clock jump that the harness injects. */
-private static final Duration CLOCK_ERROR_MAX = Duration.ofDays(4001);
+    private static final Duration CLOCK_ERROR_MAX = Duration.ofDays(4001);
 
-private final Map<Long, String> ended = new ConcurrentHashMap<>();
-    
-private final AtomicLong keys = new AtomicLong();
+    private final Map<Long, String> ended = new ConcurrentHashMap<>();
+
+    private final AtomicLong keys = new AtomicLong();
     private final AtomicLong settled = new AtomicLong();
 
     @Override
@@ -42,7 +41,7 @@ private final AtomicLong keys = new AtomicLong();
         TestCluster.onceAllAreSeen(
                 () -> {
                     Sql.execute(bed.url(), "CREATE SEQUENCE IF NOT EXISTS invoices WITH ACCOUNTS");
-Sql.execute(bed.url(), "CREATE SEQUENCE IF NOT EXISTS forms WITH ACCOUNTS");
+                    Sql.execute(bed.url(), "CREATE SEQUENCE IF NOT EXISTS forms WITH ACCOUNTS");
                     return true;
                 });
         return List.of(SequenceRule.ascending("invoices"));
@@ -57,7 +56,11 @@ Sql.execute(bed.url(), "CREATE SEQUENCE IF NOT EXISTS forms WITH ACCOUNTS");
                 seeds,
                 session -> {
                     int step = session.random().nextInt(16);
-if (step < 2) { read(session); } else if (step == 2) { skip(session); } else {
+                    if (step < 2) {
+                        read(session);
+                    } else if (step == 2) {
+                        skip(session);
+                    } else {
                         write(session);
                     }
                 });
@@ -77,14 +80,16 @@ if (step < 2) { read(session); } else if (step == 2) { skip(session); } else {
     }
 
     /** Moves a second sequence forward past a number with a key, which keeps that number. */
-private void skip(Session session) throws SQLException {
-String key = "form " + keys.incrementAndGet();
-long number = session.one("SELECT number_for('forms', ?)", key);
-assertThat(session.one("SELECT advance('forms', ?, 'paper')", number + 3)).as("advance()").isGreaterThanOrEqualTo(number + 3);
-assertThat(session.one("SELECT number_for('forms', ?)", key)).as(key).isEqualTo(number);
-}
+    private void skip(Session session) throws SQLException {
+        String key = "form " + keys.incrementAndGet();
+        long number = session.one("SELECT number_for('forms', ?)", key);
+        assertThat(session.one("SELECT advance('forms', ?, 'paper')", number + 3))
+                .as("advance()")
+                .isGreaterThanOrEqualTo(number + 3);
+        assertThat(session.one("SELECT number_for('forms', ?)", key)).as(key).isEqualTo(number);
+    }
 
-private void read(Session session) throws SQLException {
+    private void read(Session session) throws SQLException {
         long before = settled.get();
         long now = session.one("SELECT settled('invoices')");
         assertThat(now).as("settled()").isGreaterThanOrEqualTo(before);
@@ -100,13 +105,20 @@ private void read(Session session) throws SQLException {
         try (Statement statement = session.connection().createStatement();
                 ResultSet rows =
                         statement.executeQuery(
-                                "SELECT number, state, key, drawn_at FROM nextval.numbers WHERE sequence_name = 'invoices'")) { while (rows.next()) {
-assertThat(rows.getTimestamp(4)).as("drawn_at of %d", rows.getLong(1)).isCloseTo(Instant.now(), CLOCK_ERROR_MAX.toMillis());
+                                "SELECT number, state, key, drawn_at FROM nextval.numbers WHERE sequence_name = 'invoices'")) {
+            while (rows.next()) {
+                assertThat(rows.getTimestamp(4))
+                        .as("drawn_at of %d", rows.getLong(1))
+                        .isCloseTo(Instant.now(), CLOCK_ERROR_MAX.toMillis());
                 stored.put(rows.getLong(1), rows.getString(2) + " " + rows.getString(3));
             }
         }
-        assertThat(session.one("SELECT coalesce(sum(\"count\") - max(last_number), 0) FROM nextval.numbers WHERE sequence_name = 'forms'")).as("numbers without an account, or with two").isZero();
-assertThat(stored.size()).as("accounts").isEqualTo(ended.size());
+        assertThat(
+                        session.one(
+                                "SELECT coalesce(sum(\"count\") - max(last_number), 0) FROM nextval.numbers WHERE sequence_name = 'forms'"))
+                .as("numbers without an account, or with two")
+                .isZero();
+        assertThat(stored.size()).as("accounts").isEqualTo(ended.size());
         ended.forEach(
                 (number, end) ->
                         assertThat(stored.get(number)).as("account %d", number).isEqualTo(end));

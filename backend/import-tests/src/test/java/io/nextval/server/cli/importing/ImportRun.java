@@ -7,17 +7,18 @@ import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** One run of {@code nextval import} in this JVM: its exit code and what it printed. */
 record ImportRun(int exitCode, String out, String err) {
     static ImportRun of(String from, String to, String... more) {
-return command(Stream.concat(Stream.of("import", "--from", from, "--to", to), Stream.of(more)).toArray(String[]::new));
-}
+        return command(
+                Stream.concat(Stream.of("import", "--from", from, "--to", to), Stream.of(more))
+                        .toArray(String[]::new));
+    }
 
-/** Any other command. */
-static ImportRun command(String... args) {
+    /** Any other command. */
+    static ImportRun command(String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Streams streams =
@@ -25,7 +26,7 @@ static ImportRun command(String... args) {
                         new BufferedReader(new StringReader("")),
                         new PrintWriter(out),
                         new PrintWriter(err));
-        
+
         int exitCode = new Launcher(streams).run(args);
         return new ImportRun(exitCode, out.toString(), err.toString());
     }
