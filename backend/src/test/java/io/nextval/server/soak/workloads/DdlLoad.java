@@ -2,7 +2,6 @@ package io.nextval.server.soak.workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Sql;
 import io.nextval.server.harness.Workload;
 import io.nextval.server.history.HistoryRecorder;
 import io.nextval.server.history.Range;
@@ -18,8 +17,8 @@ import java.util.Random;
  * The life of a schema and its sequences. Each statement fails, or leads to a wrong number, if it
  * is executed twice or not at all.
  *
- * <p>The history has no DDL. So each statement is recorded as part of a draw from the sequence
- * {@code ddl} that follows it, which puts the statement under the liveness bound.
+ * <p>The history has no DDL. So each statement is recorded as the next number of an imaginary
+ * sequence, which puts it under the liveness bound like any other call.
  */
 final class DdlLoad implements Load {
     /** The statements, each with the number that a draw after it must get, or 0 for no draw. */
@@ -38,8 +37,7 @@ final class DdlLoad implements Load {
     private int statements;
 
     @Override
-    public List<SequenceRule> create(Testbed bed) throws SQLException {
-        Sql.execute(bed.url(), "CREATE SEQUENCE ddl");
+    public List<SequenceRule> create(Testbed bed) {
         return List.of(SequenceRule.ascending("ddl"));
     }
 
@@ -52,7 +50,7 @@ final class DdlLoad implements Load {
         Map.Entry<String, Integer> step = LIFE.get(statements++ % LIFE.size());
         HistoryRecorder.Call call = session.history().invoke("ddl", 1);
         session.execute(step.getKey());
-        call.granted(Range.of(session.one("SELECT nextval('ddl')")));
+        call.granted(Range.of(statements));
         if (step.getValue() != 0) {
             assertThat(session.one("SELECT nextval('shop.a')"))
                     .as("after %s", step.getKey())
