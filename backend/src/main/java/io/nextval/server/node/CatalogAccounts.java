@@ -44,6 +44,11 @@ public final class CatalogAccounts implements Accounts {
         return look.now();
     }
 
+    @Override
+    public void loginSucceeded() {
+        look.endPause();
+    }
+
     private CompletableFuture<List<Account>> look() {
         GroupMember catalog = catalog();
         if (catalog == null) {

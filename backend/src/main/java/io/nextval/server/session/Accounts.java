@@ -20,6 +20,11 @@ public interface Accounts {
         return now().exceptionally(unanswered -> known());
     }
 
+    /**
+     * A login that asked for {@link #now} has succeeded, so the next one need not be slowed down.
+     */
+    default void loginSucceeded() {}
+
     /** False while this node has not joined its cluster, and so knows no users. */
     boolean ready();
 }

@@ -69,8 +69,13 @@ public final class Authenticator {
             return CompletableFuture.completedFuture(sessionUser(known, user));
         }
         return accounts.now()
-                .thenApply(now -> sessionUser(find(now, user), user))
+                .thenApply(now -> admitted(sessionUser(find(now, user), user)))
                 .exceptionallyCompose(unanswered -> CompletableFuture.failedFuture(unsure(user)));
+    }
+
+    private SessionUser admitted(SessionUser user) {
+        accounts.loginSucceeded();
+        return user;
     }
 
     private static SessionUser sessionUser(@Nullable Account account, String user) {
@@ -106,7 +111,7 @@ public final class Authenticator {
                             return account == null
                                     ? refused("role \"" + name + "\" does not exist")
                                     : CompletableFuture.completedFuture(
-                                            new SessionUser(account.id(), account.name()));
+                                            admitted(sessionUser(account, name)));
                         });
     }
 

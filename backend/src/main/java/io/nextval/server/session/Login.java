@@ -103,6 +103,7 @@ public final class Login {
                     user, known == null ? "no such user, or no password" : "wrong password");
         }
         authenticator.failedLogins().succeeded(connection.network(), user);
+        authenticator.accounts().loginSucceeded();
         return new Success(new SessionUser(known.id(), known.name()), last, running.password());
     }
 }

@@ -154,6 +154,7 @@ public final class PasswordLogins implements AutoCloseable {
                 refuseLater(result, network, user);
             } else {
                 authenticator.failedLogins().succeeded(network, user);
+                authenticator.accounts().loginSucceeded();
                 result.complete(found);
             }
         } catch (RuntimeException e) {

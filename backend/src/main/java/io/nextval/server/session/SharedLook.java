@@ -13,7 +13,9 @@ import java.util.function.Supplier;
  *
  * <p>Every answer is of a look that began after its question. A question that comes alone is
  * answered at once; one that comes soon after another look had begun waits with all others for the
- * next, at most {@link #PAUSE_MILLIS}. Any thread.
+ * next, at most {@link #PAUSE_MILLIS}. A login that succeeds ends the pause, so that clients who
+ * connect for each request do not wait, and failed logins alone cause five looks a second at most.
+ * Any thread.
  */
 public final class SharedLook<T> {
     static final long PAUSE_MILLIS = 200;
@@ -22,6 +24,9 @@ public final class SharedLook<T> {
     private final Executor later;
     private @Nullable CompletableFuture<T> next;
     private boolean pausing;
+
+    /** Counts the pauses, so that the timer of one that ended early does not end the next. */
+    private long pause;
 
     /**
      * @param look begins a look; does not block
@@ -43,6 +48,7 @@ public final class SharedLook<T> {
 
     /** What a look sees that begins from now on. */
     public CompletableFuture<T> now() {
+        long begun;
         synchronized (this) {
             if (pausing) {
                 if (next == null) {
@@ -51,20 +57,34 @@ public final class SharedLook<T> {
                 return next;
             }
             pausing = true;
+            begun = ++pause;
         }
-        later.execute(this::pauseOver);
+        later.execute(() -> end(begun));
         return look.get();
     }
 
-    private void pauseOver() {
+    /** Ends the current pause: the last look served a login that succeeded. */
+    public void endPause() {
+        long current;
+        synchronized (this) {
+            current = pause;
+        }
+        end(current);
+    }
+
+    private void end(long which) {
         CompletableFuture<T> awaited;
         synchronized (this) {
+            if (which != pause) {
+                return;
+            }
+            pause++;
             awaited = next;
             next = null;
             pausing = awaited != null;
         }
         if (awaited != null) {
-            later.execute(this::pauseOver);
+            later.execute(() -> end(which + 1));
             var unused =
                     look.get()
                             .whenComplete(

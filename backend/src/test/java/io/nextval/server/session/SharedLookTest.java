@@ -70,4 +70,22 @@ class SharedLookTest {
         endPause();
         assertThat(pauses).isEmpty();
     }
+
+    @Test
+    void aLoginThatSucceedsEndsThePause() {
+        var unused = shared.now();
+        shared.endPause();
+        CompletableFuture<String> second = shared.now();
+        assertThat(looks).hasSize(2);
+
+        CompletableFuture<String> third = shared.now();
+        endPause(); // the timer of the pause that has ended already
+        assertThat(looks).hasSize(2);
+        shared.endPause();
+        looks.get(1).complete("second");
+        looks.get(2).complete("third");
+
+        assertThat(second).isCompletedWithValue("second");
+        assertThat(third).isCompletedWithValue("third");
+    }
 }
