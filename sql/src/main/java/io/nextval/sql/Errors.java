@@ -15,6 +15,15 @@ public final class Errors {
         return error(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported", "", position);
     }
 
+    /** Makes the error for a procedural block. */
+    public static SqlException doBlock(int position) {
+        return error(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "DO with a procedural block is not supported",
+                "send the statements themselves; CREATE SEQUENCE IF NOT EXISTS creates a sequence only if it is missing",
+                position);
+    }
+
     public static SqlException syntaxAt(String token, String hint, int position) {
         return near("syntax error", token, hint, position);
     }

@@ -60,7 +60,7 @@ public final class Parser {
                     folded == null ? null : new StatementReader(SourceText.of(folded)).read(),
                     source.notices());
         } catch (SqlException e) {
-            throw Secrets.withoutThem(e, sql);
+            throw Secrets.withoutThem(OddSpaces.explained(e, sql), sql);
         } catch (StackOverflowError e) {
             throw Grammar.tooComplex();
         } catch (RuntimeException e) {

@@ -228,6 +228,8 @@ public final class StatementText {
                     List.of(ExpressionText.of(series.from()), ExpressionText.of(series.to()));
             return "SELECT " + items + " FROM generate_series(" + String.join(", ", bounds) + ")";
         }
-        return "SELECT " + items;
+        return "SELECT "
+                + items
+                + (select.rows() instanceof RowSource.LimitedRow ? " LIMIT ?" : "");
     }
 }

@@ -12,6 +12,7 @@ import io.nextval.sql.KeyText;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.RowSource.LimitedRow;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.statement.Statement;
@@ -79,12 +80,14 @@ final class KeyNumbers {
                 types[parameter.index() - 1] = cast.typeName();
             }
         }
-        List<Integer> wanted =
-                number.sequence() instanceof SequenceReference.Argument argument
-                        ? List.of(argument.parameter())
-                        : List.of();
+        if (select.rows() instanceof LimitedRow limited) {
+            types[limited.parameter() - 1] = "int8";
+        }
+        List<Integer> wanted = SelectPlanner.nameParameters(select);
         if (!names.keySet().containsAll(wanted)) {
             return program(0, types, wanted, List.of(), List.of());
+        } else if (SelectPlanner.isLimitedToNothing(select, names)) {
+            throw new SqlException("0AX00", "number_for with LIMIT 0 is not supported", "", "", 0);
         }
         QualifiedName name = SelectPlanner.name(number.sequence(), names);
         String schema = schemas.of(name, sessionSchema, Schemas.Use.FUNCTION).name();

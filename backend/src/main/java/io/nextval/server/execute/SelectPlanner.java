@@ -5,6 +5,7 @@ import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.RowSource.LimitedRow;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
@@ -69,7 +70,7 @@ final class SelectPlanner {
         for (SelectItem item : select.items()) {
             columns.add(planner.column(item));
         }
-        return planner.program(List.of(), columns, rows(select));
+        return planner.program(List.of(), columns, rows(select, names));
     }
 
     private Program program(List<Integer> wanted, List<ProgramColumn> columns, RowSource rows) {
@@ -86,12 +87,16 @@ final class SelectPlanner {
                 List.of());
     }
 
-    private static List<Integer> nameParameters(Select select) {
+    /** The parameters whose values a program depends on: sequence names, and LIMIT. */
+    static List<Integer> nameParameters(Select select) {
         TreeSet<Integer> parameters = new TreeSet<>();
         for (SelectItem item : select.items()) {
             if (reference(uncast(item.expression())) instanceof SequenceReference.Argument a) {
                 parameters.add(a.parameter());
             }
+        }
+        if (select.rows() instanceof LimitedRow limited) {
+            parameters.add(limited.parameter());
         }
         return List.copyOf(parameters);
     }
@@ -132,6 +137,8 @@ final class SelectPlanner {
         if (select.rows() instanceof io.nextval.sql.statement.RowSource.Series series) {
             type(series.from(), "int8");
             type(series.to(), "int8");
+        } else if (select.rows() instanceof LimitedRow limited) {
+            parameterTypes[limited.parameter() - 1] = "int8";
         }
     }
 
@@ -227,11 +234,27 @@ final class SelectPlanner {
         return Parser.sequenceName(text);
     }
 
-    private static RowSource rows(Select select) throws SqlException {
+    private static RowSource rows(Select select, Map<Integer, String> names) throws SqlException {
         if (select.rows() instanceof io.nextval.sql.statement.RowSource.Series series) {
             return new RowSource(true, bound(series.from()), bound(series.to()));
         }
-        return RowSource.SINGLE;
+        return isLimitedToNothing(select, names)
+                ? new RowSource(true, Bound.of(1), Bound.of(0))
+                : RowSource.SINGLE;
+    }
+
+    /** Whether the statement has {@code LIMIT ?} with the value 0. */
+    static boolean isLimitedToNothing(Select select, Map<Integer, String> names)
+            throws SqlException {
+        if (!(select.rows() instanceof LimitedRow limited)) {
+            return false;
+        }
+        String limit = String.valueOf(names.get(limited.parameter())).strip();
+        if (!limit.matches("[0-9]+")) {
+            throw new SqlException(
+                    "2201W", "LIMIT must be an integer that is not negative", "", "", 0);
+        }
+        return limit.matches("0+");
     }
 
     private static Bound bound(Expression expression) throws SqlException {

@@ -29,6 +29,11 @@ final class SessionChecks {
     /** UTF-8 in the words of PostgreSQL and of MariaDB. */
     private static final List<String> ENCODINGS = List.of("utf8", "unicode", "utf8mb4", "utf8mb3");
 
+    /** Other client encodings of PostgreSQL. Poolers set them; the session stays in UTF-8. */
+    private static final Pattern OTHER_ENCODING =
+            Pattern.compile(
+                    "sqlascii|latin[0-9]+|win[0-9]+|iso8859[0-9]+|koi8[ru]|euc(jp|kr|cn|tw)");
+
     private static final List<String> TRUE = List.of("on", "true", "yes", "1");
     private static final List<String> FALSE = List.of("off", "false", "no", "0");
     private static final Pattern TIME = Pattern.compile("(\\d{1,18})\\s*(us|ms|s|min|h|d)?");
@@ -143,11 +148,18 @@ final class SessionChecks {
     }
 
     private static String encoding(String name, String value) throws SqlException {
-        String said = value.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-        if (!ENCODINGS.contains(said)) {
+        if (!ENCODINGS.contains(encodingName(value)) && !isOtherEncoding(value)) {
             throw bad(name, value, "all texts are UTF8");
         }
         return "UTF8";
+    }
+
+    static boolean isOtherEncoding(@Nullable String value) {
+        return value != null && OTHER_ENCODING.matcher(encodingName(value)).matches();
+    }
+
+    private static String encodingName(String value) {
+        return value.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
     private static String zone(String name, String value) throws SqlException {

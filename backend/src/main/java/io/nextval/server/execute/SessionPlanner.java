@@ -54,6 +54,12 @@ final class SessionPlanner {
                 actions.add(action(SessionActionKind.NONE, tag, null));
             } else {
                 actions.add(checked(action));
+                if (action.name().equals("client_encoding")
+                        && SessionChecks.isOtherEncoding(action.value())) {
+                    notices.add(
+                            new Notice(
+                                    "01000", "client_encoding stays UTF8; send and expect UTF-8"));
+                }
             }
         }
         return new Program(

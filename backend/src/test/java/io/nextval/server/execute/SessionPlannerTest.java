@@ -111,8 +111,8 @@ class SessionPlannerTest {
                         + " of us, ms, s, min, h, d",
                 "SET statement_timeout = '9999999 h'; 22023; invalid value for parameter"
                         + " \"statement_timeout\": \"9999999 h\"; the greatest value is 2147483647 ms",
-                "SET client_encoding = 'LATIN1'; 22023; invalid value for parameter"
-                        + " \"client_encoding\": \"LATIN1\"; all texts are UTF8",
+                "SET client_encoding = 'EBCDIC'; 22023; invalid value for parameter"
+                        + " \"client_encoding\": \"EBCDIC\"; all texts are UTF8",
                 "SET timezone = 'Nowhere/Land'; 22023; invalid value for parameter \"timezone\":"
                         + " \"Nowhere/Land\"; write a name such as UTC or Europe/Berlin, or +02:00"
             })

@@ -15,6 +15,9 @@ import java.util.List;
 
 /** Names of the tree as names of ours: folded, checked, at most schema and name. */
 public final class Names {
+    private static final String DOTS =
+            "write schema.name; put a name that contains dots in double quotes";
+
     private final SourceText source;
 
     Names(SourceText source) {
@@ -81,7 +84,7 @@ public final class Names {
                             "cross-database references are not supported: \""
                                     + Errors.shorten(String.join(".", parts))
                                     + '"',
-                            "write schema.name",
+                            DOTS,
                             position);
             default -> throw tooManyParts("qualified", parts, position);
         };
@@ -95,7 +98,7 @@ public final class Names {
                         + kind
                         + " name (too many dotted names): "
                         + Errors.shorten(String.join(".", parts)),
-                "",
+                DOTS,
                 position);
     }
 

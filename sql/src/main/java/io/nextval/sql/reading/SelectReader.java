@@ -66,6 +66,51 @@ final class SelectReader {
         return checked(new Select(items, rows, source.parameterCount()), list);
     }
 
+    /** Applies LIMIT to the rows, so that no number is drawn for a row that is left out. */
+    Select limited(Select select, SqlNode limit) throws SqlException {
+        Expression count = expressions.number(limit);
+        RowSource rows = select.rows();
+        if (count instanceof Expression.Parameter parameter
+                && rows instanceof RowSource.SingleRow) {
+            return new Select(
+                    select.items(),
+                    new RowSource.LimitedRow(parameter.index()),
+                    select.parameterCount());
+        }
+        RowSource.Series series = rows instanceof RowSource.Series given ? given : series(1, 1);
+        Long most = integer(count);
+        Long from = integer(series.from());
+        Long to = integer(series.to());
+        if (most == null
+                || most < 0
+                || from == null
+                || to == null
+                || rows instanceof RowSource.LimitedRow) {
+            throw Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "this LIMIT is not supported",
+                    "set the number of rows with generate_series(1, n)",
+                    Positions.of(limit, source));
+        }
+        // The difference may overflow, but it is right as an unsigned number.
+        if (to < from || Long.compareUnsigned(to - from, most) < 0) {
+            return select;
+        }
+        return checked(new Select(select.items(), series(1, most), select.parameterCount()), limit);
+    }
+
+    private static @Nullable Long integer(@Nullable Expression expression) {
+        return expression instanceof Expression.Literal literal
+                        && literal.value() instanceof Long value
+                ? value
+                : null;
+    }
+
+    private static RowSource.Series series(long from, long to) {
+        return new RowSource.Series(
+                new Expression.Literal(from, "int8"), new Expression.Literal(to, "int8"));
+    }
+
     /** A number of a key comes from the cluster as it is, and not row by row. */
     private Select checked(Select select, SqlNode place) throws SqlException {
         boolean alone = select.items().size() == 1 && select.rows() instanceof RowSource.SingleRow;

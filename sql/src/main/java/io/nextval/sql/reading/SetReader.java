@@ -15,10 +15,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads SET, RESET and DISCARD, after their first word. */
 final class SetReader {
     private static final String ZONE = "timezone";
+    private static final Pattern OFFSET = Pattern.compile("([+-]?)(\\d\\d?)(:\\d\\d)");
     private static final String VALUE = "expected a value";
 
     private final Tokens tokens;
@@ -48,7 +51,7 @@ final class SetReader {
             return constraints();
         }
         if (tokens.accept("TIME", "ZONE")) {
-            return set(ZONE, tokens.accept("LOCAL") ? null : value(ZONE));
+            return set(ZONE, zone());
         }
         if (tokens.accept("NAMES")) {
             return set("client_encoding", value("client_encoding"));
@@ -68,6 +71,27 @@ final class SetReader {
             throw tokens.unexpected("expected = or TO");
         }
         return set(name, value(name));
+    }
+
+    /** The value of SET TIME ZONE; null is the default. */
+    private @Nullable String zone() throws SqlException {
+        if (!tokens.accept("INTERVAL")) {
+            return tokens.accept("LOCAL") ? null : value(ZONE);
+        }
+        int position = tokens.position();
+        Matcher offset = OFFSET.matcher(tokens.string());
+        if (!offset.matches()) {
+            throw Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "this interval is not supported as a time zone",
+                    "write INTERVAL '+02:00' HOUR TO MINUTE",
+                    position);
+        }
+        tokens.accept("HOUR", "TO", "MINUTE");
+        return (offset.group(1).equals("-") ? "-" : "+")
+                + (offset.group(2).length() == 1 ? "0" : "")
+                + offset.group(2)
+                + offset.group(3);
     }
 
     /** The assignments of Oracle's ALTER SESSION SET; its CURRENT_SCHEMA is the search path. */

@@ -12,6 +12,7 @@ import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SessionAction.Kind;
 import io.nextval.sql.statement.SetConfig;
 import io.nextval.sql.statement.Statement;
+import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.SourceText;
 import io.nextval.sql.text.Token;
 
@@ -20,6 +21,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +71,6 @@ public final class StatementReader {
                     "copy",
                     "declare",
                     "delete",
-                    "execute",
                     "fetch",
                     "flashback",
                     "import",
@@ -80,7 +81,6 @@ public final class StatementReader {
                     "merge",
                     "move",
                     "notify",
-                    "prepare",
                     "purge",
                     "refresh",
                     "reindex",
@@ -91,6 +91,15 @@ public final class StatementReader {
                     "update",
                     "upsert",
                     "vacuum");
+
+    private static final Set<String> SESSION_FUNCTIONS =
+            Set.of(
+                    "current_schema",
+                    "current_database",
+                    "current_catalog",
+                    "current_user",
+                    "session_user",
+                    "version");
 
     private static final String EXPECTED = "expected a statement such as SELECT, CREATE or SHOW";
     private static final String BESIDE =
@@ -146,7 +155,13 @@ public final class StatementReader {
 
     private static SqlException unknown(Token first, String word) {
         int position = first.position();
-        if (OTHER_STATEMENTS.contains(word)) {
+        if (word.equals("prepare") || word.equals("execute")) {
+            return Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    word.toUpperCase(Locale.ROOT) + " is not supported",
+                    "only PostgreSQL's protocol has PREPARE and EXECUTE; with JDBC, use a PreparedStatement",
+                    position);
+        } else if (OTHER_STATEMENTS.contains(word)) {
             return Errors.notSupported(word.toUpperCase(Locale.ROOT), position);
         }
         if (SequenceCalls.FUNCTIONS.contains(word)) {
@@ -175,6 +190,10 @@ public final class StatementReader {
     /** CALL of HSQLDB and DO of MariaDB: an expression, for what it does. */
     private Statement call(Tokens tokens, String command) throws SqlException {
         Token next = tokens.next("expected NEXT VALUE FOR");
+        if (command.equals("DO")
+                && (next.kind() == Scanner.Kind.STRING || next.isWord("LANGUAGE"))) {
+            throw Errors.doBlock(source.firstToken() + 1);
+        }
         source.skipTo(next.start());
         SqlNode value = Grammar.expression(source);
         if (!SequenceCalls.isIn(value)) {
@@ -183,7 +202,32 @@ public final class StatementReader {
         return new SelectReader(source, names).call(value);
     }
 
+    /** {@code SELECT * FROM current_schema()} and its like; null for any other query. */
+    private @Nullable Select sessionFunction() throws SqlException {
+        Tokens tokens = new Tokens(source);
+        Token function =
+                tokens.accept("SELECT") && tokens.acceptSymbol('*') && tokens.accept("FROM")
+                        ? tokens.peek()
+                        : null;
+        if (function == null || !SESSION_FUNCTIONS.contains(Identifier.fold(function.text()))) {
+            return null;
+        }
+        tokens.next(EXPECTED);
+        // SourceText has removed the parentheses of those that are keywords.
+        boolean called =
+                tokens.acceptSymbol('(') ? tokens.acceptSymbol(')') : !function.isWord("VERSION");
+        if (!called || !tokens.atEnd()) {
+            return null;
+        }
+        source.skipTo(function.start());
+        return new SelectReader(source, names).call(Grammar.expression(source));
+    }
+
     private Statement query() throws SqlException {
+        Select function = sessionFunction();
+        if (function != null) {
+            return function;
+        }
         SqlNode tree = Grammar.parse(source);
         if (!tree.isA(SqlKind.QUERY)) {
             throw Errors.syntaxAt(
@@ -230,21 +274,25 @@ public final class StatementReader {
         return switch (tree.getKind()) {
             case SELECT -> new SelectReader(source, names).select((SqlSelect) tree);
             case VALUES -> new SelectReader(source, names).values((SqlCall) tree);
-            case ORDER_BY -> throw orderBy((SqlOrderBy) tree);
+            case ORDER_BY -> limited((SqlOrderBy) tree);
             default ->
                     throw Errors.notSupported(
                             tree.getKind().name().replace('_', ' '), Positions.of(tree, source));
         };
     }
 
-    private SqlException orderBy(SqlOrderBy query) {
+    /** Without a sequence, the query engine applies the limit. */
+    private Select limited(SqlOrderBy query) throws SqlException {
         if (!query.orderList.isEmpty()) {
-            return Errors.notSupported("ORDER BY", Positions.of(query.orderList, source));
+            throw Errors.notSupported("ORDER BY", Positions.of(query.orderList, source));
         }
         if (query.offset != null) {
-            return Errors.notSupported("OFFSET", Positions.of(query.offset, source));
+            throw Errors.notSupported("OFFSET", Positions.of(query.offset, source));
         }
-        return Errors.notSupported(
-                "LIMIT", query.fetch == null ? 0 : Positions.of(query.fetch, source));
+        if (query.fetch == null || !SequenceCalls.isIn(query)) {
+            throw Errors.notSupported(
+                    "LIMIT", query.fetch == null ? 0 : Positions.of(query.fetch, source));
+        }
+        return new SelectReader(source, names).limited(select(query.query), query.fetch);
     }
 }

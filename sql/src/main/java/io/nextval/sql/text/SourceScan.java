@@ -188,7 +188,10 @@ final class SourceScan {
                     throw Errors.near(
                             "unterminated dollar-quoted string", token.piece(), "", position);
                 }
-                throw Errors.notSupported("a dollar-quoted string", position);
+                Scanner first = new Scanner(sql, firstToken);
+                throw first.next() && first.piece().equalsIgnoreCase("do")
+                        ? Errors.doBlock(firstToken + 1)
+                        : Errors.notSupported("a dollar-quoted string", position);
             }
             default -> checkSymbol(token);
         }
