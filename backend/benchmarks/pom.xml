@@ -15,7 +15,6 @@
   <properties>
     <jetcd.version>0.8.6</jetcd.version>
     <grpc.version>1.76.0</grpc.version>
-    <embedded-postgres-binaries.version>17.6.0</embedded-postgres-binaries.version>
   </properties>
 
   <dependencyManagement>

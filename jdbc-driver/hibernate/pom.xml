@@ -21,7 +21,6 @@
     <!-- these modules are parts of -Pthorough -->
     <tests.run>any() | none()</tests.run>
     <maven.install.skip>true</maven.install.skip>
-    <embedded-postgres-binaries.version>17.6.0</embedded-postgres-binaries.version>
     <!-- Server processes are killed with one version only: it is the driver that copes with it. -->
     <excluded.tests>**/*FaultIT.java</excluded.tests>
     <!-- Whether tests write the tables of docs/hibernate.md, instead of comparing them only. -->

@@ -163,7 +163,8 @@ final class BackendWriter {
 
     static void noticeResponse(ByteBuf out, String sqlState, @Nullable String message) {
         int start = begin(out, 'N');
-        String severity = sqlState.startsWith("01") ? "WARNING" : "NOTICE";
+        String severity =
+                sqlState.startsWith("01") || sqlState.startsWith("25") ? "WARNING" : "NOTICE";
         fields(out, severity, sqlState, message == null ? "" : message, "", "", 0);
         end(out, start);
     }

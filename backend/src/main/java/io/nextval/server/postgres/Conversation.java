@@ -1,16 +1,15 @@
 package io.nextval.server.postgres;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.nextval.client.ClientException;
 import io.nextval.client.PreparedProgram;
+import io.nextval.client.SequenceHandle;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.gateway.Draw;
 import io.nextval.server.gateway.Gateway;
-import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.SessionAction;
 
 import org.jspecify.annotations.Nullable;
@@ -19,14 +18,13 @@ import org.slf4j.LoggerFactory;
 
 import java.sql.SQLException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 
 /**
- * Answers a client that has logged in, one message after the other. On its event loop.
+ * Answers a client that has logged in, one message after the other. On its event loop. {@link
+ * QueryFlow} knows what the messages about statements mean; this class orders them, and reports
+ * errors and the transaction status.
  *
  * <p>A message that may have to wait takes the turn: {@code busy} is true, messages gather, and
  * nothing here is touched but by the work that has it. When that is done, the event loop gets the
@@ -38,10 +36,15 @@ final class Conversation {
     /** Beyond so many that wait nothing more is read from the client. */
     private static final int WAITING_MAX = 256;
 
-    /** A longer simple query is not remembered. */
-    private static final int LAST_TEXT_CHARS_MAX = 1_024;
+    /** What follows on the event loop. An exception is the error of the current message. */
+    interface Step {
+        void run() throws SQLException;
+    }
 
-    private static final String SYNTAX = "42601";
+    /** A step that takes a result. */
+    interface Next<T> {
+        void accept(T result) throws SQLException;
+    }
 
     private final Channel channel;
     private final Gateway gateway;
@@ -53,11 +56,18 @@ final class Conversation {
     private final Deque<FrontendMessage> waiting = new ArrayDeque<>();
     private final SessionMemory memory;
     private final KeptObjects kept;
+    private final QueryFlow flow;
 
     /** What the message takes that is being answered. */
     private long answeredBytes;
 
     private boolean busy;
+
+    /** Whether an error of the current message is followed by ReadyForQuery without a Sync. */
+    private boolean simple;
+
+    /** Where the current statement begins in the client's text, for the position of an error. */
+    private int offset;
 
     /** After an error everything up to the next Sync is left out. */
     private boolean skipping;
@@ -66,13 +76,9 @@ final class Conversation {
     private boolean due;
 
     private boolean failedTransaction;
+    private boolean settingsChanged;
     private boolean ended;
     private volatile @Nullable Draw drawing;
-
-    /** The last simple query, which many clients send again and again. */
-    private String lastText = "";
-
-    private List<SqlText> lastStatements = List.of();
 
     Conversation(
             Channel channel,
@@ -90,6 +96,7 @@ final class Conversation {
         this.memory = memory;
         this.kept = new KeptObjects(memory);
         this.reported = new Reported(session);
+        this.flow = new QueryFlow(this, connection, output, run, kept);
     }
 
     /** Tells the client what it is connected to, and that it may begin. */
@@ -114,21 +121,21 @@ final class Conversation {
     }
 
     /** Goes on if nothing runs and the client reads its answers. */
-    void proceed() {
+    private void proceed() {
         while (!busy && !ended && channel.isWritable()) {
+            if (output.isLarge()) {
+                output.flush(); // so that the answers to many short messages do not pile up
+                continue;
+            }
             FrontendMessage next = waiting.poll();
             memory.messages().give(answeredBytes);
             answeredBytes = next == null ? 0 : SessionMemory.bytesOf(next);
             if (next == null) {
                 break;
             }
-            try {
-                answer(next);
-            } catch (SQLException | RuntimeException e) {
-                fail(e, 0, next instanceof FrontendMessage.Query);
-            }
+            attempt(() -> answer(next));
         }
-        if (!busy && (due || output.isLarge())) {
+        if (!busy && due) {
             due = false;
             output.flush();
         }
@@ -138,8 +145,15 @@ final class Conversation {
     }
 
     private void answer(FrontendMessage message) throws SQLException {
+        char invalid = message instanceof FrontendMessage.Invalid body ? body.type() : 0;
+        skipping &= !(message instanceof FrontendMessage.Sync || invalid == 'S');
+        simple =
+                message instanceof FrontendMessage.Query
+                        || message instanceof FrontendMessage.FunctionCall
+                        || invalid == 'Q'
+                        || invalid == 'S';
+        offset = 0;
         if (message instanceof FrontendMessage.Sync) {
-            skipping = false;
             ready();
         } else if (message instanceof FrontendMessage.Terminate) {
             ended = true;
@@ -147,265 +161,84 @@ final class Conversation {
         } else if (skipping || message instanceof FrontendMessage.CopyData) {
             return;
         } else if (message instanceof FrontendMessage.Query query) {
-            query(query.text());
+            flow.query(query.text());
         } else if (message instanceof FrontendMessage.Parse parse) {
-            parse(parse);
+            flow.parse(parse);
         } else if (message instanceof FrontendMessage.Bind bind) {
-            bind(bind);
+            flow.bind(bind);
         } else if (message instanceof FrontendMessage.Describe describe) {
-            describe(describe);
+            flow.describe(describe);
         } else if (message instanceof FrontendMessage.Execute execute) {
-            execute(execute);
+            flow.execute(execute);
         } else if (message instanceof FrontendMessage.Close close) {
-            close(close);
+            flow.close(close);
         } else if (message instanceof FrontendMessage.Flush) {
             due = true;
         } else if (message instanceof FrontendMessage.FunctionCall) {
-            throw Refusals.of("0A000", "functions are called by SELECT here");
+            throw Refusals.of(
+                    "0A000",
+                    "the function call message is not supported",
+                    "call the function with SELECT",
+                    0);
+        } else if (message instanceof FrontendMessage.Invalid body) {
+            throw Refusals.of(body.sqlState(), body.reason());
         } else {
             throw new MalformedException("a message of the login came after it");
         }
     }
 
-    private void query(String text) throws SQLException {
-        kept.closePortal("");
-        List<SqlText> all = text.equals(lastText) ? lastStatements : SqlText.of(text);
-        if (text.length() <= LAST_TEXT_CHARS_MAX) {
-            lastStatements = all;
-            lastText = text;
-        }
-        if (all.isEmpty()) {
-            BackendWriter.plain(output.buffer(), 'I');
-            ready();
-        } else if (all.size() > 1 || !draws(Portal.of(all.get(0)), true, this::ready)) {
-            queryAll(all, 0);
-        }
+    /** From here on, the position of an error counts from the start of this statement. */
+    void at(SqlText statement) {
+        offset = statement.start();
     }
 
-    /** Runs the statements of a text in turn; the first that fails is the last. */
-    private void queryAll(List<SqlText> all, int at) {
-        if (at == all.size()) {
-            ready();
-            return;
-        }
-        SqlText text = all.get(at);
-        if (forgets(text)) {
-            queryAll(all, at + 1);
-            return;
-        }
-        work(
-                () -> run.run(Portal.of(text), 0, true, failedTransaction),
-                program -> {
-                    follow(program);
-                    queryAll(all, at + 1);
-                },
-                problem -> fail(problem, text.start(), true));
-    }
-
-    private void parse(FrontendMessage.Parse parse) throws SQLException {
-        if (!parse.name().isEmpty() && kept.hasStatement(parse.name())) {
-            throw Refusals.of(
-                    "42P05", "prepared statement \"" + parse.name() + "\" already exists");
-        }
-        List<SqlText> all = SqlText.of(parse.text());
-        if (all.size() > 1) {
-            throw Refusals.of(SYNTAX, "cannot insert multiple commands into a prepared statement");
-        } else if (all.isEmpty() || Deallocation.of(all.get(0).sql()) != null) {
-            keep(
-                    parse.name(),
-                    all.isEmpty() ? Prepared.EMPTY : new Prepared(all.get(0), parse.types()));
-            return;
-        }
-        SqlText text = all.get(0);
-        PreparedProgram known = known(text, List.of());
-        if (known != null) {
-            keep(parse.name(), Prepared.of(text, parse.types(), known));
-            return;
-        }
-        work(
-                () -> run.meaning(text),
-                program -> keep(parse.name(), Prepared.of(text, parse.types(), program)),
-                problem -> fail(problem, text.start(), false));
-    }
-
-    private void keep(String name, Prepared statement) {
-        try {
-            kept.keep(name, statement);
-            BackendWriter.plain(output.buffer(), '1');
-        } catch (SQLException e) {
-            fail(e, 0, false);
-        }
-    }
-
-    private void bind(FrontendMessage.Bind bind) throws SQLException {
-        kept.keep(bind.portal(), Portal.of(kept.statement(bind.statement()), bind, session.zone()));
-        BackendWriter.plain(output.buffer(), '2');
-    }
-
-    private void describe(FrontendMessage.Describe describe) throws SQLException {
-        boolean ofPortal = describe.kind() == 'P';
-        Portal portal = ofPortal ? kept.portal(describe.name()) : null;
-        Prepared statement = portal == null ? kept.statement(describe.name()) : portal.statement;
-        if (!ofPortal) {
-            BackendWriter.parameterDescription(output.buffer(), statement.types());
-        }
-        SqlText text = statement.text();
-        short[] formats = portal == null ? new short[0] : portal.formats;
-        if (text == null || Deallocation.of(text.sql()) != null) {
-            BackendWriter.plain(output.buffer(), 'n');
-            return;
-        }
-        PreparedProgram known = known(text, List.of());
-        if (known != null && !known.program().nameParameters().isEmpty()) {
-            known = known(text, names(known, portal));
-        }
-        if (known != null) {
-            describe(known, formats);
-            return;
-        }
-        work(
-                () -> {
-                    PreparedProgram program = run.meaning(text);
-                    return run.meaning(text, names(program, portal));
-                },
-                program -> describe(program, formats),
-                problem -> fail(problem, text.start(), false));
-    }
-
-    /** Any name does for a statement whose parameters are not given yet. */
-    private static List<NameArgument> names(PreparedProgram program, @Nullable Portal portal)
-            throws SQLException {
-        List<Integer> parameters = program.program().nameParameters();
-        if (portal != null) {
-            return portal.names(parameters);
-        }
-        List<NameArgument> names = new ArrayList<>();
-        for (int parameter : parameters) {
-            names.add(new NameArgument(parameter, "any"));
-        }
-        return names;
-    }
-
-    private void describe(PreparedProgram program, short[] formats) {
-        if (program.givesRows()) {
-            BackendWriter.rowDescription(output.buffer(), program.columns(), formats);
-        } else {
-            BackendWriter.plain(output.buffer(), 'n');
-        }
-    }
-
-    private void execute(FrontendMessage.Execute execute) throws SQLException {
-        Portal portal = kept.portal(execute.portal());
-        SqlText text = portal.statement.text();
-        if (text == null) {
-            BackendWriter.plain(output.buffer(), 'I');
-        } else if (portal.done && portal.rows == null) {
-            throw Refusals.of("55000", "portal \"" + execute.portal() + "\" cannot be run");
-        } else if (!forgets(text) && (portal.done || !draws(portal, false, () -> {}))) {
-            work(
-                    () -> run.run(portal, execute.rowsMax(), false, failedTransaction),
-                    this::follow,
-                    problem -> fail(problem, text.start(), false));
-        }
-    }
-
-    private void close(FrontendMessage.Close close) {
-        if (close.kind() == 'S') {
-            kept.closeStatement(close.name());
-        } else {
-            kept.closePortal(close.name());
-        }
-        BackendWriter.plain(output.buffer(), '3');
-    }
-
-    /** What the text means here and now, if that is known without asking a server. */
-    private @Nullable PreparedProgram known(SqlText text, List<NameArgument> names)
-            throws SQLException {
-        return session.searches()
-                ? null
-                : connection.client().known(session.schema(), text.sql(), names);
-    }
-
-    /**
-     * Asks for the number if the statement is one that wants just one, as nearly all are.
-     *
-     * @return false if it is another, or one that must be looked at closely
-     */
-    private boolean draws(Portal portal, boolean describes, Runnable next) throws SQLException {
-        SqlText text = portal.statement.text();
-        if (text == null) {
-            return false;
-        }
-        PreparedProgram program = known(text, List.of());
-        if (program != null && !program.program().nameParameters().isEmpty()) {
-            program = known(text, portal.names(program.program().nameParameters()));
-        }
-        if (program == null
-                || program.shape() != PreparedProgram.Shape.ONE_VALUE
-                || !program.program().notices().isEmpty()
-                || failedTransaction
-                || session.readOnly()
-                || session.statementTimeoutNanos() > 0) {
-            return false;
-        }
-        PreparedProgram wanted = program;
-        boolean binary = BackendWriter.format(portal.formats, 0) == 1;
-        Draw draw =
-                new Draw(
-                        program.sequences().get(0),
-                        Opening.STATEMENT_MILLIS,
-                        new Draw.Taker() {
-                            @Override
-                            public void take(long value) {
-                                later(
-                                        () -> {
-                                            session.numbers().drew(wanted, value);
-                                            ByteBuf out = output.buffer();
-                                            if (describes) {
-                                                describe(wanted, portal.formats);
-                                            }
-                                            BackendWriter.dataRow(out, value, binary);
-                                            BackendWriter.selectedOne(out);
-                                            next.run();
-                                        });
-                            }
-
-                            @Override
-                            public void fail(ClientException failure) {
-                                later(
-                                        () ->
-                                                Conversation.this.fail(
-                                                        Errors.of(failure),
-                                                        text.start(),
-                                                        describes));
-                            }
-                        });
-        portal.done = true;
-        busy = true;
-        drawing = draw;
-        gateway.draw(draw);
-        return true;
+    boolean inFailedTransaction() {
+        return failedTransaction;
     }
 
     /** Gives the turn to work that may block, and goes on with what comes of it. */
-    private <T> void work(Callable<T> blocking, Consumer<T> next, Consumer<Throwable> failed) {
+    <T> void work(Callable<T> blocking, Next<T> next) {
         busy = true;
         var unused =
                 gateway.run(Opening.STATEMENT_MILLIS, blocking)
                         .whenComplete(
                                 (result, problem) ->
-                                        later(
-                                                () -> {
-                                                    if (problem == null) {
-                                                        next.accept(result);
-                                                    } else {
-                                                        failed.accept(problem);
-                                                    }
-                                                }));
+                                        resume(
+                                                problem == null
+                                                        ? () -> next.accept(result)
+                                                        : () -> fail(problem)));
     }
 
-    /** The turn comes back to the event loop. */
-    private void later(Runnable next) {
+    /** Gives the turn to a draw of one number, which needs no thread. */
+    void draw(SequenceHandle sequence, Next<Long> next) {
+        Draw draw =
+                new Draw(
+                        sequence,
+                        Opening.STATEMENT_MILLIS,
+                        new Draw.Taker() {
+                            @Override
+                            public void take(long value) {
+                                resume(() -> next.accept(value));
+                            }
+
+                            @Override
+                            public void fail(ClientException failure) {
+                                resume(() -> Conversation.this.fail(Errors.of(failure)));
+                            }
+                        });
+        busy = true;
+        drawing = draw;
+        gateway.draw(draw);
+    }
+
+    /** Goes on in a later task of the event loop, so that a long text does not fill the stack. */
+    void later(Step next) {
+        busy = true;
+        resume(next);
+    }
+
+    /** The turn comes back to the event loop. Any thread. */
+    private void resume(Step next) {
         channel.eventLoop()
                 .execute(
                         () -> {
@@ -415,60 +248,50 @@ final class Conversation {
                                 release();
                                 return;
                             }
-                            next.run();
+                            attempt(next);
                             proceed();
                         });
     }
 
-    /** What a statement that was run means for what is kept here. */
-    private void follow(PreparedProgram program) {
-        List<SessionAction> actions = program.program().actions();
-        if (actions.isEmpty()) {
-            return;
+    /** A failure is always answered, also a bug: the client waits. */
+    private void attempt(Step step) {
+        try {
+            step.run();
+        } catch (SQLException | RuntimeException e) {
+            fail(e);
         }
-        failedTransaction = false;
-        for (SessionAction action : actions) {
+    }
+
+    /** Applies what a statement did to the session to what is kept here. */
+    void follow(PreparedProgram program) {
+        for (SessionAction action : program.program().actions()) {
+            failedTransaction = false;
+            settingsChanged = true;
             switch (action.kind()) {
-                case DISCARD_ALL -> forgetAll();
+                case DISCARD_ALL -> {
+                    kept.closeNamedStatements();
+                    kept.closePortals();
+                }
                 case COMMIT, ROLLBACK -> kept.closePortals();
+                case SET -> reported.wasSet(action.name());
                 default -> {}
             }
         }
-        reported.changes(output.buffer());
     }
 
-    private void forgetAll() {
-        kept.closeStatements();
-        kept.closePortals();
-    }
-
-    /** Carries out DEALLOCATE, which is about what is kept here; false for any other statement. */
-    private boolean forgets(SqlText text) {
-        String name = Deallocation.of(text.sql());
-        if (name == null) {
-            return false;
-        }
-        if (name.isEmpty()) {
-            kept.closeStatements();
-        } else {
-            kept.closeStatement(name);
-        }
-        BackendWriter.commandComplete(
-                output.buffer(), name.isEmpty() ? "DEALLOCATE ALL" : "DEALLOCATE");
-        return true;
-    }
-
-    private void fail(Throwable problem, int offset, boolean simple) {
+    /** The error is sent at once: some clients send Sync only after they have read it. */
+    private void fail(Throwable problem) {
         if (problem instanceof MalformedException malformed
                 && !malformed.sqlState().equals(MalformedException.BAD_TEXT)) {
             channel.pipeline().fireExceptionCaught(malformed);
             return;
         }
-        if (!(problem instanceof SQLException)) {
+        if (!(problem instanceof SQLException || problem instanceof MalformedException)) {
             LOG.error("a statement of {} failed", channel.remoteAddress(), problem);
         }
         failedTransaction |= session.inBlock();
         BackendWriter.errorResponse(output.buffer(), "ERROR", Refusals.detail(problem, offset));
+        due = true;
         if (simple) {
             ready();
         } else {
@@ -476,7 +299,15 @@ final class Conversation {
         }
     }
 
-    private void ready() {
+    /** Outside a transaction block this ends the implicit transaction, and with it all portals. */
+    void ready() {
+        if (!session.inBlock()) {
+            kept.closePortals();
+        }
+        if (settingsChanged) {
+            settingsChanged = false;
+            reported.changes(output.buffer());
+        }
         char status = failedTransaction ? 'E' : session.inBlock() ? 'T' : 'I';
         BackendWriter.readyForQuery(output.buffer(), status);
         due = true;

@@ -68,4 +68,9 @@ sealed interface FrontendMessage {
 
     /** Calls a function by its oid. */
     record FunctionCall() implements FrontendMessage {}
+
+    /**
+     * A message with a known type and length, whose body cannot be read. The connection goes on.
+     */
+    record Invalid(char type, String sqlState, String reason) implements FrontendMessage {}
 }

@@ -14,7 +14,8 @@ import java.util.Map;
 
 /**
  * Makes messages of bytes. Whatever is not exactly one well-formed message is a {@link
- * MalformedException}, and no count is believed before as many bytes are there. Stateless.
+ * FrontendMessage.Invalid} or a {@link MalformedException}, and no count is believed before as many
+ * bytes are there. Stateless.
  */
 final class FrontendReader {
     static final int PROTOCOL_MAJOR = 3;
@@ -63,8 +64,19 @@ final class FrontendReader {
         };
     }
 
-    /** All others. */
+    /** All others. The length is known, so only an unknown type ends the connection. */
     static FrontendMessage read(char type, ByteBuf body) {
+        try {
+            return wellFormed(type, body);
+        } catch (MalformedException e) {
+            if ("QPBDCEHS".indexOf(type) < 0) {
+                throw e;
+            }
+            return new FrontendMessage.Invalid(type, e.sqlState(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static FrontendMessage wellFormed(char type, ByteBuf body) {
         FrontendMessage message =
                 switch (type) {
                     case 'Q' -> new FrontendMessage.Query(text(body));
@@ -121,9 +133,6 @@ final class FrontendReader {
         short[] formats = new short[count(body, Short.BYTES)];
         for (int i = 0; i < formats.length; i++) {
             formats[i] = body.readShort();
-            if (formats[i] != 0 && formats[i] != 1) {
-                throw new MalformedException("unsupported format code: " + formats[i]);
-            }
         }
         return formats;
     }
@@ -174,7 +183,7 @@ final class FrontendReader {
     /** The text, which must be one. */
     static String utf8(byte[] bytes) {
         for (byte b : bytes) {
-            if (b < 0) {
+            if (b <= 0) {
                 return decoded(bytes);
             }
         }
@@ -182,12 +191,22 @@ final class FrontendReader {
     }
 
     private static String decoded(byte[] bytes) {
+        String text;
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
-            throw new MalformedException(
-                    MalformedException.BAD_TEXT, "invalid byte sequence for encoding \"UTF8\"");
+            throw badText("; the client must send UTF-8");
         }
+        if (text.indexOf(0) >= 0) {
+            throw badText(": 0x00");
+        }
+        return text;
+    }
+
+    private static MalformedException badText(String detail) {
+        return new MalformedException(
+                MalformedException.BAD_TEXT,
+                "invalid byte sequence for encoding \"UTF8\"" + detail);
     }
 
     private static void need(ByteBuf body, int bytes) {

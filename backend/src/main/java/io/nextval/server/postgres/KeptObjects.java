@@ -2,6 +2,8 @@ package io.nextval.server.postgres;
 
 import io.nextval.server.config.ServerLimits;
 
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +25,13 @@ final class KeptObjects {
         this.memory = memory;
     }
 
-    boolean hasStatement(String name) {
-        return statements.containsKey(name);
+    boolean hasPortal(String name) {
+        return portals.containsKey(name);
+    }
+
+    /** Null if there is none. */
+    @Nullable Prepared findStatement(String name) {
+        return statements.get(name);
     }
 
     Prepared statement(String name) throws SQLException {
@@ -44,8 +51,9 @@ final class KeptObjects {
     }
 
     void keep(String name, Prepared statement) throws SQLException {
-        closeStatement(name);
-        if (statementChars + statement.size() > STATEMENT_CHARS_MAX) {
+        if (statements.containsKey(name)) {
+            throw Refusals.of("42P05", "prepared statement \"" + name + "\" already exists");
+        } else if (statementChars + statement.size() > STATEMENT_CHARS_MAX) {
             throw Refusals.of(
                     "54000",
                     "the prepared statements of this connection have more than "
@@ -82,16 +90,22 @@ final class KeptObjects {
         }
     }
 
-    void closeStatements() {
-        List.copyOf(statements.keySet()).forEach(this::closeStatement);
+    /** The unnamed statement stays. */
+    void closeNamedStatements() {
+        statements.keySet().stream()
+                .filter(name -> !name.isEmpty())
+                .toList()
+                .forEach(this::closeStatement);
     }
 
     void closePortals() {
-        List.copyOf(portals.keySet()).forEach(this::closePortal);
+        if (!portals.isEmpty()) {
+            List.copyOf(portals.keySet()).forEach(this::closePortal);
+        }
     }
 
     private static long bytesOf(String name, Prepared statement) {
-        return 2L * name.length() + statement.size() + 4L * statement.types().length;
+        return 2L * name.length() + statement.bytes();
     }
 
     /** A portal keeps its statement alive after the statement is closed. */

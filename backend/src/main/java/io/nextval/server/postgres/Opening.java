@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,7 @@ final class Opening {
 
     private static final int NEWEST = FrontendReader.PROTOCOL_MAJOR << 16 | 2;
     private static final String NOT_AUTHORIZED = "28000";
+    private static final Set<String> DUMP_TOOLS = Set.of("pg_dump", "pg_dumpall");
     private static final int OK = 0;
     private static final int SASL = 10;
     private static final int SASL_CONTINUE = 11;
@@ -165,6 +167,11 @@ final class Opening {
         } else if (!List.of("", "false", "off", "no", "0")
                 .contains(parameters.getOrDefault("replication", ""))) {
             refuse("0A000", "there is no replication by this protocol");
+        } else if (DUMP_TOOLS.contains(application)) {
+            refuse(
+                    "0A000",
+                    application
+                            + " cannot back up Nextval; use nextval dump, which also saves keys and accounts");
         } else if (shared.authenticator().auth() == Auth.SCRAM) {
             begin(context, client);
         } else {

@@ -35,42 +35,73 @@ final class Portal {
     /** Whether it has run. */
     boolean done;
 
+    /** Whether it has run to its end without an error. */
+    boolean completed;
+
     private Portal(Prepared statement, List<@Nullable Object> values, short[] formats) {
         this.statement = statement;
         this.values = values;
         this.formats = formats;
     }
 
-    /** A simple query, which has no parameters and wants texts. */
-    static Portal of(SqlText text) {
-        return new Portal(new Prepared(text, new int[0]), List.of(), new short[0]);
+    /** A statement of a simple query, which has no parameters and returns text. */
+    static Portal of(SqlText text, @Nullable PreparedCommand command) {
+        return new Portal(Prepared.uncompiled(text, new int[0], command), List.of(), new short[0]);
     }
 
-    static Portal of(Prepared statement, FrontendMessage.Bind bind, ZoneId zone)
-            throws SQLException {
+    /** Makes one from the values of {@code $1}, {@code $2} and so on. */
+    static Portal of(Prepared statement, List<@Nullable Object> parameters, short[] formats) {
+        List<@Nullable Object> values = new ArrayList<>();
+        SqlText text = statement.text();
+        if (text != null && statement.command() == null) {
+            text.parameters().forEach(number -> values.add(parameters.get(number - 1)));
+        }
+        return new Portal(statement, values, formats);
+    }
+
+    /** Checks that Bind has a value for each parameter, and a format for none, all or each. */
+    static void checkCounts(Prepared statement, FrontendMessage.Bind bind) throws SQLException {
         int count = bind.parameters().size();
-        short[] formats = bind.parameterFormats();
-        if (count != statement.types().length) {
+        int formats = bind.parameterFormats().length;
+        if (formats > 1 && formats != count) {
+            throw Refusals.of(
+                    "08P01",
+                    "bind message has "
+                            + formats
+                            + " parameter formats but "
+                            + count
+                            + " parameters");
+        } else if (count != statement.types().length) {
             throw Refusals.of(
                     "08P01",
                     "bind message supplies "
                             + count
                             + " parameters, but the prepared statement requires "
                             + statement.types().length);
-        } else if (formats.length > 1 && formats.length != count) {
-            throw Refusals.of("08P01", "bind message has " + formats.length + " formats");
         }
+    }
+
+    /** Decodes the parameters of a Bind whose counts are right. */
+    static List<@Nullable Object> parameters(
+            Prepared statement, FrontendMessage.Bind bind, ZoneId zone) throws SQLException {
         List<@Nullable Object> values = new ArrayList<>();
-        SqlText text = statement.text();
-        for (int number : text == null ? List.<Integer>of() : text.parameters()) {
-            byte[] bytes = bind.parameters().get(number - 1);
-            boolean binary = BackendWriter.format(formats, number - 1) == 1;
+        for (int i = 0; i < statement.types().length; i++) {
+            byte[] bytes = bind.parameters().get(i);
+            boolean binary = isBinary(bind.parameterFormats(), i);
             values.add(
                     bytes == null
                             ? null
-                            : ValueType.read(bytes, statement.types()[number - 1], binary, zone));
+                            : ValueType.read(bytes, statement.types()[i], binary, zone));
         }
-        return new Portal(statement, values, bind.resultFormats());
+        return values;
+    }
+
+    static boolean isBinary(short[] formats, int index) throws SQLException {
+        short format = BackendWriter.format(formats, index);
+        if (format != 0 && format != 1) {
+            throw Refusals.of("22023", "unsupported format code: " + format);
+        }
+        return format == 1;
     }
 
     /**

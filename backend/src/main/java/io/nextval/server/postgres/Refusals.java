@@ -3,6 +3,7 @@ package io.nextval.server.postgres;
 import io.nextval.client.ClientException;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.values.Errors;
+import io.nextval.sql.SqlException;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
 
@@ -26,6 +27,21 @@ final class Refusals {
         return Errors.of(
                 new ClientException(
                         new Failure(sqlState, Retry.NEVER, message, "", hint, position)));
+    }
+
+    /** An error of the SQL parser, whose text begins at this offset. */
+    static SQLException of(SqlException error, int offset) {
+        return of(
+                error.sqlState(),
+                String.valueOf(error.getMessage()),
+                error.hint(),
+                error.position() == 0 ? 0 : error.position() + offset);
+    }
+
+    static SQLException inFailedTransaction() {
+        return of(
+                "25P02",
+                "current transaction is aborted, commands ignored until end of transaction block");
     }
 
     /** What a client of PostgreSQL is told: {@code offset} is where its statement begins. */

@@ -44,6 +44,13 @@ final class Reported {
         changes(out);
     }
 
+    /** A client that asked for another encoding has to learn that it is still UTF8. */
+    void wasSet(String variable) {
+        if (variable.equals("client_encoding")) {
+            told.remove(variable);
+        }
+    }
+
     void changes(ByteBuf out) {
         VARIABLES.forEach(
                 (name, variable) -> {

@@ -17,7 +17,7 @@ import java.util.List;
  * @param parameters for each {@code ?} the number behind the dollar sign
  */
 record SqlText(String sql, int start, List<Integer> parameters) {
-    private static final int PARAMETER_DIGITS_MAX = 5;
+    private static final int PARAMETER_DIGITS_MAX = 9;
 
     SqlText {
         parameters = List.copyOf(parameters);

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.ConnectionOwner;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.connection.NextvalPreparedStatement;
@@ -11,7 +12,9 @@ import io.nextval.jdbc.connection.NextvalResultSet;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.server.frontend.ClientInfo;
 import io.nextval.server.observe.AuditLog;
+import io.nextval.sql.SqlState;
 import io.nextval.wire.Program;
+import io.nextval.wire.ValueText;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
@@ -21,17 +24,15 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * What may block of a client's session: each method is called on a thread of the gateway, one at a
  * time; {@link #cancel} comes from any.
  */
 final class StatementRun {
-    /** What a transaction that failed still takes. */
-    private static final Set<String> ENDS = Set.of("COMMIT", "ROLLBACK", "ROLLBACK TO");
 
     private final NextvalConnection connection;
     private final Output output;
@@ -48,26 +49,90 @@ final class StatementRun {
         this.client = client;
     }
 
-    /** What the text means; nothing is executed. */
-    PreparedProgram meaning(SqlText text) throws SQLException {
+    /**
+     * Compiles a statement as far as is needed to describe it; nothing is executed.
+     *
+     * @param failed whether the client's transaction has failed
+     */
+    PreparedProgram compile(SqlText text, boolean failed) throws SQLException {
+        PreparedProgram program;
         try (NextvalPreparedStatement statement = prepare(text)) {
-            return statement.program();
+            program = program(statement, failed);
         }
-    }
-
-    /** The same with these names of sequences, whether they exist or not. */
-    PreparedProgram meaning(SqlText text, List<NameArgument> names) throws SQLException {
+        List<NameArgument> names = standIns(program);
         if (names.isEmpty()) {
-            return meaning(text);
+            return program;
         }
         Deadline deadline = Deadline.after(Opening.STATEMENT_MILLIS * 1_000_000);
         try {
-            String schema = connection.session().schema();
-            return connection.client().compile(schema, text.sql(), names, deadline);
+            return connection
+                    .client()
+                    .compile(connection.session().schema(), text.sql(), names, deadline);
         } catch (ClientException e) {
             throw Errors.of(e);
         } finally {
             deadline.end();
+        }
+    }
+
+    /** A program tells its columns once its sequences and its LIMIT have values, whichever. */
+    static List<NameArgument> standIns(PreparedProgram program) {
+        List<NameArgument> names = new ArrayList<>();
+        for (int parameter : program.program().nameParameters()) {
+            boolean limit = program.program().parameterTypes().get(parameter - 1).equals("int8");
+            names.add(new NameArgument(parameter, limit ? "1" : "public.any"));
+        }
+        return names;
+    }
+
+    /** In a failed transaction, only a syntax error comes before that refusal. */
+    private static PreparedProgram program(NextvalPreparedStatement statement, boolean failed)
+            throws SQLException {
+        try {
+            PreparedProgram program = statement.program();
+            if (!failed || Prepared.endsTransaction(program.program().tag())) {
+                return program;
+            }
+        } catch (SQLException e) {
+            if (!failed || SqlState.SYNTAX_ERROR.equals(e.getSQLState())) {
+                throw e;
+            }
+        }
+        throw Refusals.inFailedTransaction();
+    }
+
+    /** Computes the arguments of EXECUTE, as values of the statement's parameter types. */
+    List<@Nullable Object> arguments(PreparedCommand.Execute execute, int[] types)
+            throws SQLException {
+        ZoneId zone = connection.session().zone();
+        List<@Nullable Object> values = new ArrayList<>();
+        for (PreparedCommand.Argument argument : execute.arguments()) {
+            String literal = argument.literal();
+            Object value =
+                    literal == null
+                            ? compute(argument.sql())
+                            : ValueType.read(literal, argument.type(), zone);
+            values.add(
+                    value == null
+                            ? null
+                            : ValueType.read(
+                                    ValueText.of(value, zone), types[values.size()], zone));
+        }
+        return values;
+    }
+
+    private @Nullable Object compute(String expression) throws SQLException {
+        try (NextvalPreparedStatement statement =
+                prepare(new SqlText("VALUES (" + expression + ")", 0, List.of()))) {
+            running = statement;
+            NextvalResultSet rows = (NextvalResultSet) statement.executeQuery();
+            return rows.next() ? rows.cells().get(0) : null;
+        } catch (SQLException e) {
+            SqlErrorDetail detail =
+                    SqlErrorDetail.of(e); // its position is in a text that the client did not write
+            throw Refusals.of(detail.sqlState(), detail.message(), detail.hint(), 0);
+        } finally {
+            running = null;
         }
     }
 
@@ -96,10 +161,14 @@ final class StatementRun {
         running = statement;
         boolean more = false;
         try {
-            PreparedProgram program = statement.program();
+            PreparedProgram program = program(statement, failed);
             String tag = program.program().tag();
-            if (failed && !ENDS.contains(tag)) {
-                throw inFailedTransaction();
+            List<ResultColumn> columns = portal.statement.columns();
+            if (columns == null) {
+                columns = program.columns();
+            }
+            if (describes && (portal.statement.columns() != null || program.givesRows())) {
+                BackendWriter.rowDescription(output.buffer(), columns, portal.formats);
             }
             if (!portal.done) {
                 start(portal, statement, program);
@@ -107,16 +176,15 @@ final class StatementRun {
             long count = 0;
             NextvalResultSet rows = portal.rows;
             if (rows != null) {
-                if (describes) {
-                    BackendWriter.rowDescription(output.buffer(), rows.columns(), portal.formats);
-                }
-                count = write(portal, rows, rowsMax);
+
+                count = write(portal, rows, columns, rowsMax);
                 more = rowsMax > 0 && count == rowsMax;
             }
             if (more) {
                 BackendWriter.plain(output.buffer(), 's');
             } else {
                 BackendWriter.commandComplete(output.buffer(), complete(tag, failed, count));
+                portal.completed = true;
             }
             return program;
         } finally {
@@ -162,13 +230,7 @@ final class StatementRun {
         }
     }
 
-    static SQLException inFailedTransaction() {
-        return Refusals.of(
-                "25P02",
-                "current transaction is aborted, commands ignored until end of transaction block");
-    }
-
-    private static String complete(String tag, boolean failed, long count) {
+    static String complete(String tag, boolean failed, long count) {
         return switch (tag) {
             case "SELECT" -> "SELECT " + count;
             case "ROLLBACK TO" -> "ROLLBACK";
@@ -184,8 +246,9 @@ final class StatementRun {
         }
     }
 
-    private long write(Portal portal, NextvalResultSet rows, int rowsMax) throws SQLException {
-        List<ResultColumn> columns = rows.columns();
+    private long write(
+            Portal portal, NextvalResultSet rows, List<ResultColumn> columns, int rowsMax)
+            throws SQLException {
         ValueType[] types = new ValueType[columns.size()];
         for (int i = 0; i < types.length; i++) {
             types[i] = ValueType.of(columns.get(i).typeName());

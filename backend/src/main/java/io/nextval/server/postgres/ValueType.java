@@ -17,6 +17,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -84,6 +85,28 @@ enum ValueType {
             case "uuid" -> UUID;
             case "bytea" -> BYTEA;
             default -> of(typeName);
+        };
+    }
+
+    /** The type that SQL calls so, in lower case; null if there is none here. */
+    static @Nullable ValueType named(String name) {
+        return switch (name) {
+            case "bigint" -> INT8;
+            case "int", "integer" -> INT4;
+            case "smallint" -> INT2;
+            case "boolean" -> BOOL;
+            case "decimal" -> NUMERIC;
+            case "real" -> FLOAT4;
+            case "float", "double precision" -> FLOAT8;
+            case "character varying" -> VARCHAR;
+            case "char", "character" -> BPCHAR;
+            case "timestamp with time zone" -> TIMESTAMPTZ;
+            case "timestamp without time zone" -> TIMESTAMP;
+            default ->
+                    Arrays.stream(values())
+                            .filter(type -> type.name().equalsIgnoreCase(name))
+                            .findFirst()
+                            .orElse(null);
         };
     }
 
@@ -158,13 +181,7 @@ enum ValueType {
      */
     static Object read(byte[] bytes, int oid, boolean binary, ZoneId zone) throws SQLException {
         if (!binary) {
-            String text = FrontendReader.utf8(bytes);
-            ValueType type = of(oid);
-            if (type == UUID || type == BYTEA) {
-                return keyText(text, type);
-            }
-            Object value = type == null ? text : Casts.to(text, type.plainName(), zone);
-            return value == null ? text : value;
+            return read(FrontendReader.utf8(bytes), oid, zone);
         }
         ValueType type = oid == 0 ? TEXT : of(oid);
         if (type == null) {
@@ -173,7 +190,14 @@ enum ValueType {
                     "0A000");
         }
         if (type.length > 0 && type != NAME && type.length != bytes.length) {
-            throw new SQLException("incorrect binary data format in bind parameter", "22P03");
+            throw new SQLException(
+                    "incorrect binary data format in bind parameter: type "
+                            + type.name().toLowerCase(Locale.ROOT)
+                            + " has "
+                            + type.length
+                            + " bytes, not "
+                            + bytes.length,
+                    bytes.length < type.length ? "08P01" : "22P03");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return switch (type) {
@@ -201,12 +225,22 @@ enum ValueType {
         };
     }
 
+    /** Reads a parameter in text format. */
+    static Object read(String text, int oid, ZoneId zone) throws SQLException {
+        ValueType type = of(oid);
+        if (type == UUID || type == BYTEA) {
+            return keyText(text, type);
+        }
+        Object value = type == null ? text : Casts.to(text, type.plainName(), zone);
+        return value == null ? text : value;
+    }
+
     /** The driver has neither type, so these values travel as their canonical text. */
     private static String keyText(String text, ValueType type) throws SQLException {
         try {
             return type == UUID ? KeyText.uuid(text, 0) : KeyText.bytea(text, 0);
         } catch (SqlException e) {
-            throw Refusals.of(e.sqlState(), String.valueOf(e.getMessage()), e.hint(), 0);
+            throw Refusals.of(e, 0);
         }
     }
 
@@ -217,7 +251,7 @@ enum ValueType {
     }
 
     /** The driver's name for the type, by which it casts; others stay texts. */
-    private String plainName() {
+    String plainName() {
         return switch (this) {
             case FLOAT4 -> "float8";
             case TIMESTAMP -> "timestamptz";

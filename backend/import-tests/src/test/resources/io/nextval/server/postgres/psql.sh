@@ -18,6 +18,11 @@ check transaction "$(sort -nu <<<"$numbers")" "$numbers"
 check "bound name" "[1-9]*" "$(ask <<<'SELECT nextval($1) \bind orders \g')"
 check "error, then reuse" '*relation "nowhere" does not exist*'$'\n'"[1-9]*" \
     "$(ask <<<"SELECT nextval('nowhere'); SELECT nextval('orders');")"
+check "syntax error" "[1-9]*"$'\n''*syntax error at or near "SELEC"*'$'\n'"[1-9]*" \
+    "$(ask <<<"SELECT nextval('orders'); SELEC 1; SELECT nextval('orders');")"
+check prepare "[1-9]*" "$(ask <<<"PREPARE draw AS SELECT nextval('orders'); EXECUTE draw;")"
+check do "*DO with a procedural block*HINT*CREATE SEQUENCE IF NOT EXISTS*" "$(ask <<<'DO $$ BEGIN END $$;')"
+check pg_dump "*use nextval dump*" "$("$(dirname "$PSQL")/pg_dump" 2>&1)"
 check cancel "*canceling statement due to user request*" \
     "$(timeout -s INT 1 "$PSQL" -c "SELECT nextval('orders') FROM generate_series(1, 1000000000)" 2>&1)"
 

@@ -1,5 +1,7 @@
 """asyncpg. Each check is a line: its name, and ok or what went wrong."""
 import asyncio
+import os
+import uuid
 
 import asyncpg
 
@@ -47,6 +49,20 @@ async def main():
             pass
         await own.fetchval(DRAW)
 
+    async def syntax():
+        try:
+            await own.fetchval("SELEC 1", timeout=30)
+            raise AssertionError("no error")
+        except asyncpg.PostgresSyntaxError:
+            pass
+        await own.fetchval(DRAW)
+
+    async def keys():
+        for cast, key in (("", f"order {os.getpid()}"), ("::bigint", os.getpid()), ("::uuid", uuid.uuid4())):
+            first = await own.fetchval(f"SELECT number_for('orders', $1{cast})", key)
+            assert await own.fetchval("SELECT number_for('orders', $1)", str(key)) == first
+            assert await own.fetchval(DRAW) == first + 1
+
     async def cancel():
         try:
             await own.execute(
@@ -66,6 +82,8 @@ async def main():
     await check("transaction", transaction)
     await check("bound name", name)
     await check("error, then reuse", error)
+    await check("syntax error", syntax)
+    await check("keys", keys)
     await check("cancel", cancel)
     await check("pool", pool)
 

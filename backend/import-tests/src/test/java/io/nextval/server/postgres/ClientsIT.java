@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
+import io.nextval.server.harness.FreePorts;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -39,27 +40,44 @@ import java.util.concurrent.TimeUnit;
 @Tag("thorough")
 @Timeout(180)
 final class ClientsIT {
-    private static final Path DOC = Path.of("../docs/postgres.md");
+    private static final Path DOC = Path.of("../../docs/postgres.md");
     private static final String TABLE = "<!-- clients -->\n";
     private static final List<String> CHECKS =
-            List.of("numbers", "transaction", "bound name", "error, then reuse", "cancel", "pool");
+            List.of(
+                    "numbers",
+                    "transaction",
+                    "bound name",
+                    "error, then reuse",
+                    "syntax error",
+                    "keys",
+                    "cancel",
+                    "pool");
     private static final Map<Client, String> ROWS = new TreeMap<>();
 
     @TempDir private static Path folder = Path.of("");
 
     private static @Nullable PostgresNode node;
 
-    /** In the order of the table. */
+    /** In the order of the table. Those without a command run in this JVM. */
     enum Client {
         PSQL("psql 18", "/bin/bash", "psql.sh"),
         PSYCOPG("psycopg 3", "/usr/bin/python3", "psycopg-client.py"),
         SQLALCHEMY("SQLAlchemy, psycopg2", "/usr/bin/python3", "sqlalchemy-client.py"),
         ASYNCPG("asyncpg", "/usr/bin/python3", "asyncpg-client.py"),
+        DJANGO("Django", "/usr/bin/python3", "django-client.py"),
         NODE("node-postgres", "node", "node-postgres.js"),
+        POSTGRES_JS("postgres.js", "node", "postgres-js.js"),
+        SEQUELIZE("Sequelize", "node", "sequelize-client.js"),
+        TYPEORM("TypeORM", "node", "typeorm-client.js"),
+        PRISMA("Prisma", "node", "prisma-client.js"),
+        KNEX("Knex", "node", "knex-client.js"),
+        R2DBC("r2dbc-postgresql", "", ""),
+        VERTX("Vert.x", "", ""),
         PGX("pgx", "go run", "pgx.go"),
         RAILS("Rails, Ruby's pg", "ruby", "rails.rb"),
         PERL("Perl's DBD::Pg", "perl", "dbd-pg.pl"),
-        PHP("PHP's PDO", "php", "pdo.php");
+        PHP("PHP's PDO", "php", "pdo.php"),
+        PGBOUNCER("PgBouncer, transaction mode", "/bin/bash", "pgbouncer.sh");
 
         private final String label;
         private final String command;
@@ -100,10 +118,27 @@ final class ClientsIT {
 
     private record Outcome(int code, String text) {}
 
+    private static Outcome run(Client client) throws Exception {
+        if (client.command.isEmpty()) {
+            String url =
+                    "postgresql://boss:secret@127.0.0.1:"
+                            + Objects.requireNonNull(node).port()
+                            + "/nextval";
+            try (JavaClient java =
+                    client == Client.R2DBC ? new R2dbcClient(url) : new VertxClient(url)) {
+                return new Outcome(0, java.run());
+            }
+        }
+        List<String> command = new ArrayList<>(List.of(client.command.split(" ", -1)));
+        command.add(resource(client.script).toString());
+        return run(command);
+    }
+
     private static Outcome run(List<String> command) throws Exception {
         Path output = Files.createTempFile(folder, "client", ".out");
         ProcessBuilder builder =
                 new ProcessBuilder(command)
+                        .directory(folder.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile());
         Map<String, String> environment = builder.environment();
@@ -114,6 +149,7 @@ final class ClientsIT {
         environment.put("PGDATABASE", "nextval");
         environment.put("PGSSLMODE", "disable");
         environment.put("PSQL", System.getProperty("nextval.psql", "psql 18"));
+        environment.put("FREE_PORT", FreePorts.next(1).get(0).toString());
         environment.put("NODE_NO_WARNINGS", "1");
         environment.put("GO111MODULE", "off");
         environment.put("GOPATH", "/usr/share/gocode");
@@ -122,6 +158,7 @@ final class ClientsIT {
         environment.put("NODE_PATH", modules);
         Process process = builder.start();
         if (!process.waitFor(120, TimeUnit.SECONDS)) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
         return new Outcome(process.exitValue(), Files.readString(output));
@@ -130,11 +167,10 @@ final class ClientsIT {
     @ParameterizedTest
     @EnumSource
     void drawsNumbers(Client client) throws Exception {
-        List<String> command = new ArrayList<>(List.of(client.command.split(" ", -1)));
-        command.add(resource(client.script).toString());
+
         Outcome outcome;
         try {
-            outcome = run(command);
+            outcome = run(client);
         } catch (IOException e) {
             outcome = new Outcome(127, "No module: " + e.getMessage());
         }
@@ -147,6 +183,7 @@ final class ClientsIT {
         }
         assumeThat(missing).as(outcome.text).isFalse();
         assertThat(outcome.text.lines()).isNotEmpty().allMatch(line -> line.endsWith(": ok"), "ok");
+        assertThat(outcome.code).as(outcome.text).isZero();
         StringBuilder row = new StringBuilder("| " + client.label + " |");
         for (String check : CHECKS) {
             row.append(outcome.text.contains(check + ": ok") ? " yes |" : " |");
