@@ -50,31 +50,18 @@ record DumpFile(Path path, @Nullable Charset encoding, @Nullable Dialect dialect
         return path;
     }
 
-    Dump read(InputStream file, Streams streams) throws IOException {
+    Dump read(InputStream file, boolean columns, Streams streams) throws IOException {
         long size = Files.isRegularFile(path) ? Files.size(path) : -1;
         ProgressBar bar =
                 streams.errTerminal()
                         ? new ProgressBar(streams.err(), "MB", size / MEGABYTE)
                         : null;
         try (InputStream in = new Counted(file, bar)) {
-            Dump dump = Dump.read(in, path.toString(), encoding, dialect);
-            if (dump.cut()) {
-                clear(bar);
-                streams.err()
-                        .println(
-                                path
-                                        + " lacks the last line of a dump: it may be cut off, and"
-                                        + " sequences may be missing.");
-            }
-            return dump;
+            return Dump.read(in, path.toString(), encoding, dialect, columns);
         } finally {
-            clear(bar);
-        }
-    }
-
-    private static void clear(@Nullable ProgressBar bar) {
-        if (bar != null) {
-            bar.clear();
+            if (bar != null) {
+                bar.clear();
+            }
         }
     }
 

@@ -26,6 +26,7 @@ import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,7 @@ import java.util.concurrent.Callable;
         exitCodeList = {
             "0:all of them are here, as far as they have to be",
             "1:some are not, or the source could not be read; the import can be run again",
-            "2:wrong usage, no driver, or no such schema",
+            "2:wrong usage, no driver, no such schema, or a file that is not SQL",
             "4:no connection to the source or to the cluster"
         })
 final class ImportCommand implements Callable<Integer> {
@@ -55,6 +56,7 @@ final class ImportCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final Map<String, String> environment;
+    private @Nullable String emptyCluster;
 
     @Option(
             names = "--from",
@@ -159,7 +161,9 @@ final class ImportCommand implements Callable<Integer> {
                             + ".")
     private String columnNames = ReadOptions.COLUMN_NAMES;
 
-    @Option(names = "--dry-run", description = "Print what would be done, and write nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Print what would be done, and write nothing. Works without a cluster.")
     private boolean dryRun;
 
     @Option(
@@ -233,7 +237,7 @@ final class ImportCommand implements Callable<Integer> {
                         file.toString());
             }
             try (Connection here = open(target())) {
-                Dump dump = new DumpFile(file, encoding, dialect).read(in, streams);
+                Dump dump = new DumpFile(file, encoding, dialect).read(in, !noColumns, streams);
                 return print(
                         file.toString(), Importer.run(dump, schemas, reading(), here, writing()));
             }
@@ -355,11 +359,27 @@ final class ImportCommand implements Callable<Integer> {
                 to == null ? environment.get(SqlCommand.URL_VARIABLE) : to, user, password);
     }
 
-    private static Connection open(Target target) {
+    /**
+     * A dry run that names no cluster, and finds none, compares with an empty one in this process.
+     */
+    private Connection open(Target target) {
         try {
-            return target.connect();
+            if (emptyCluster == null) {
+                return target.connect();
+            }
+            return DriverManager.getConnection(emptyCluster);
         } catch (SQLException e) {
-            throw SqlCommand.refused(target, e);
+            boolean named = to != null || environment.containsKey(SqlCommand.URL_VARIABLE);
+            if (!dryRun || named || emptyCluster != null || !"08001".equals(e.getSQLState())) {
+                throw SqlCommand.refused(target, e);
+            }
+            streams.err()
+                    .println(
+                            "No cluster answers at "
+                                    + Target.DEFAULT_URL
+                                    + ", so the dry run assumes an empty one.");
+            emptyCluster = "jdbc:nextval:mem:import-dry-run";
+            return open(target);
         }
     }
 }

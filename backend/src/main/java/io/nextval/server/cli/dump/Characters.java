@@ -1,5 +1,7 @@
 package io.nextval.server.cli.dump;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.Reader;
 
@@ -10,6 +12,8 @@ final class Characters {
     /** How far ahead {@link #peek(int)} sees, and what is read to recognise a text. */
     static final int AHEAD = 1 << 16;
 
+    private static final int WORD_AHEAD = 64;
+
     private final Reader in;
     private final int ahead;
     private final char[] buffer;
@@ -17,14 +21,16 @@ final class Characters {
     private int end;
     private boolean ended;
     private boolean afterReturn;
-    private long line = 1;
+    private long line;
+    private @Nullable Words recorded;
 
     Characters(Reader in) {
-        this(in, AHEAD);
+        this(in, AHEAD, 1);
     }
 
-    /** Characters with less of a look ahead. */
-    Characters(Reader in, int ahead) {
+    /** Characters with less of a look ahead, which begin on this line. */
+    Characters(Reader in, int ahead, long line) {
+        this.line = line;
         this.in = in;
         this.ahead = ahead;
         this.buffer = new char[2 * ahead];
@@ -44,7 +50,34 @@ final class Characters {
         if (c == '\n') {
             line++;
         }
+        if (recorded != null) {
+            recorded.add(c);
+        }
         return c;
+    }
+
+    /** Gives the characters that are read from here on to these words; null for no more. */
+    void record(@Nullable Words words) {
+        if (recorded != null) {
+            recorded.add(' ');
+        }
+        recorded = words;
+    }
+
+    /** The next characters after any spaces, up to a space or a semicolon; they stay. */
+    String ahead() throws IOException {
+        StringBuilder next = new StringBuilder();
+        for (int i = 0;
+                i < WORD_AHEAD
+                        && peek(i) != END
+                        && peek(i) != ';'
+                        && (peek(i) > ' ' || next.length() == 0);
+                i++) {
+            if (peek(i) > ' ') {
+                next.append((char) peek(i));
+            }
+        }
+        return next.toString();
     }
 
     /** The next character, which stays. */

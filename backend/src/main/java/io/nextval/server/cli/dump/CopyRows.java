@@ -1,6 +1,5 @@
 package io.nextval.server.cli.dump;
 
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.List;
@@ -10,19 +9,23 @@ final class CopyRows {
     /** Longer than any number. */
     private static final int KEPT_CHARS = 64;
 
+    private static final String NULL = "\\N";
     private static final String WHAT = "the rows of COPY";
 
     private final Characters in;
     private final Spaces spaces;
-    private final List<@Nullable Extremes> columns;
+    private final List<Column> columns;
+    private final Runnable rowEnd;
     private final StringBuilder value = new StringBuilder();
 
     /**
      * Rows.
      *
-     * @param columns for each column what takes its values; null for those that do not count
+     * @param columns that the values are of, in their order
+     * @param rowEnd runs after each row
      */
-    CopyRows(Characters in, Spaces spaces, List<@Nullable Extremes> columns) {
+    CopyRows(Characters in, Spaces spaces, List<Column> columns, Runnable rowEnd) {
+        this.rowEnd = rowEnd;
         this.in = in;
         this.spaces = spaces;
         this.columns = columns;
@@ -51,11 +54,11 @@ final class CopyRows {
                 }
                 continue;
             }
-            Extremes wanted = column < columns.size() ? columns.get(column) : null;
-            if (wanted != null) {
-                wanted.add(value);
+            if (column < columns.size() && !NULL.contentEquals(value)) {
+                columns.get(column).take(value, in.line() - (c == '\n' ? 1 : 0));
             }
             if (c == '\n') {
+                rowEnd.run();
                 return;
             }
             value.setLength(0);

@@ -3,92 +3,185 @@ package io.nextval.server.cli.dump;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Locale;
 
 /** What a file has said so far of a sequence or of a numbered column. */
-final class Counter {
+final class Counter extends Named {
     private static final int BIGINT_BITS = 64;
-
-    /** Where it is: a sequence, or a column that has none of its own. */
-    Place place;
 
     final boolean quoted;
 
-    /** False if there is only a position, as in a dump without definitions. */
+    /** False if there is only a position or a use, as in a dump without definitions. */
     boolean defined;
 
+    boolean temporary;
     String type = "bigint";
     boolean unsigned;
     BigInteger increment = BigInteger.ONE;
+    BigInteger cache = BigInteger.ONE;
     boolean cycle;
     boolean exhausted;
     @Nullable BigInteger minimum;
     @Nullable BigInteger maximum;
     @Nullable BigInteger start;
-    @Nullable BigInteger last;
-    @Nullable BigInteger next;
 
-    /** A position is there, but only a server can compute it. */
-    boolean computed;
+    /** The values of a column whose explicit values move the counter on, as with AUTO_INCREMENT. */
+    @Nullable Extremes follows;
 
-    @Nullable BigInteger least;
-    @Nullable BigInteger greatest;
+    @Nullable Column owner;
 
-    Counter(Place place, boolean quoted) {
-        this.place = place;
+    /** The values of all its columns, at the end of the file. */
+    final Extremes values = new Extremes();
+
+    private final Dialect dialect;
+
+    /** Its first value, once a later START can no longer change that. */
+    private @Nullable BigInteger first;
+
+    private @Nullable BigInteger last;
+    private @Nullable BigInteger next;
+
+    /** The last value of the block that CACHE reserved, which is what the database stores. */
+    private @Nullable BigInteger reserved;
+
+    /** Why its position is unknown; a later statement may give one. */
+    private @Nullable Unknown lost;
+
+    /** Why even its definition is unknown. */
+    private @Nullable Unknown failed;
+
+    Counter(Place place, boolean quoted, Dialect dialect) {
+        super(place);
         this.quoted = quoted;
+        this.dialect = dialect;
     }
 
-    /** The same, under another name. */
-    Counter at(Place other) {
-        place = other;
-        return this;
+    /** Becomes a new counter like another one, for a column with these values. */
+    void copyOptions(Counter other, Extremes column) {
+        unsigned = other.unsigned;
+        increment = other.increment;
+        cache = other.cache;
+        cycle = other.cycle;
+        minimum = other.minimum;
+        maximum = other.maximum;
+        start = other.start;
+        failed = other.failed;
+        follows = other.follows == null ? null : column;
     }
 
     /** It was given this value last. */
     void gave(BigInteger value) {
-        last = value;
-        next = null;
-        computed = false;
-    }
-
-    /** The file itself draws one. */
-    void draws() {
-        if (!computed) {
-            last = last != null ? last.add(increment) : next != null ? next : start();
-            next = null;
-        }
+        at(value, null);
     }
 
     /** It gives this value next; null for its start. */
     void gives(@Nullable BigInteger value) {
-        last = null;
-        next = value == null ? start() : value;
-        computed = false;
+        at(null, value == null ? start() : value);
     }
 
-    /** Only a server could say what it gives next. */
-    void isComputed() {
-        last = null;
-        next = null;
-        computed = true;
+    private void at(@Nullable BigInteger given, @Nullable BigInteger coming) {
+        last = given;
+        next = coming;
+        reserved = null;
+        lost = null;
     }
 
-    void sees(Extremes values) {
-        BigInteger low = values.least();
-        BigInteger high = values.greatest();
-        if (low != null && high != null) {
-            least = least == null ? low : least.min(low);
-            greatest = greatest == null ? high : greatest.max(high);
+    /** {@code setval}, which in MariaDB never moves a sequence back. */
+    void set(BigInteger value, boolean called) {
+        BigInteger coming = called ? value.add(increment) : value;
+        if (dialect != Dialect.MYSQL) {
+            at(called ? value : null, called ? null : value);
+        } else if (!isBeyond(upcoming(), coming)) {
+            last = called ? value : null;
+            next = called ? null : value;
+            reserved = reserved != null && !isBeyond(coming, reserved) ? reserved : null;
         }
+    }
+
+    /** The file itself draws a value; null if it is not known which. */
+    @Nullable BigInteger draw(long line) {
+        if (dialect.startIsOld() && place.column() == null && last == null && next == null) {
+            lose(new Unknown(line, "the file draws from it without saying how far it is"));
+        }
+        if (lost != null || failed != null || !defined) {
+            return null;
+        }
+        catchUp();
+        BigInteger value = upcoming();
+        BigInteger end = ascending() ? maximum() : minimum();
+        if (cycle && isBeyond(value, end)) {
+            value = ascending() ? minimum() : maximum();
+            reserved = null;
+        }
+        if (dialect.storesCachedBlock() && (reserved == null || isBeyond(value, reserved))) {
+            BigInteger steps =
+                    end.subtract(value)
+                            .divide(increment)
+                            .min(cache.subtract(BigInteger.ONE))
+                            .max(BigInteger.ZERO);
+            reserved = value.add(increment.multiply(steps));
+        }
+        last = value;
+        next = null;
+        return value;
+    }
+
+    /** Before its options change: the cached block is given up, and START no longer moves it. */
+    void beforeChange() {
+        giveUpCache();
+        if (dialect == Dialect.MYSQL
+                && last != null) { // it stores the next value, so a new step comes after it
+            next = upcoming();
+            last = null;
+        }
+        if (first == null && dialect.storesCachedBlock()) {
+            first = start();
+        }
+    }
+
+    private void giveUpCache() {
+        if (reserved != null) {
+            last = reserved;
+            next = null;
+            reserved = null;
+        }
+    }
+
+    /** Its position is unknown from here on. */
+    void lose(Unknown why) {
+        lost = lost == null ? why : lost;
+    }
+
+    /** Nothing is known about it from here on. */
+    void fail(Unknown why) {
+        failed = failed == null ? why : failed;
+    }
+
+    private void catchUp() {
+        BigInteger extreme =
+                follows == null ? null : ascending() ? follows.greatest() : follows.least();
+        if (extreme != null && !isBeyond(upcoming(), extreme)) {
+            last = extreme;
+            next = null;
+        }
+    }
+
+    private BigInteger upcoming() {
+        return last != null
+                ? last.add(increment)
+                : next != null ? next : first != null ? first : start();
+    }
+
+    /** Whether the sequence reaches the value after the other one. */
+    private boolean isBeyond(BigInteger value, BigInteger other) {
+        return value.compareTo(other) == (ascending() ? 1 : -1);
     }
 
     private boolean ascending() {
         return increment.signum() >= 0;
     }
 
-    BigInteger start() {
+    private BigInteger start() {
         if (start != null) {
             return start;
         }
@@ -96,21 +189,21 @@ final class Counter {
     }
 
     /** Where RESTART begins. Oracle forgets the START, and begins at the bound. */
-    private BigInteger restart(Dialect dialect) {
+    private BigInteger restart() {
         if (dialect != Dialect.ORACLE) {
             return start();
         }
         return ascending() ? minimum() : maximum();
     }
 
-    BigInteger minimum() {
+    private BigInteger minimum() {
         if (minimum != null) {
             return minimum;
         }
         return ascending() ? BigInteger.ONE : limit().negate().subtract(BigInteger.ONE);
     }
 
-    BigInteger maximum() {
+    private BigInteger maximum() {
         if (maximum != null) {
             return maximum;
         }
@@ -133,7 +226,7 @@ final class Counter {
     }
 
     /** What it is in PostgreSQL's words. */
-    private String name(Dialect dialect) {
+    private String typeName() {
         int bits = dialect.columnsHaveSequences() ? bits(type) : BIGINT_BITS;
         return bits == 16 ? "smallint" : bits == 32 ? "integer" : "bigint";
     }
@@ -143,36 +236,45 @@ final class Counter {
      *
      * @param database what to call its database; empty if there is no need to
      * @param doubts what the file leaves open
+     * @param columns whether the values of its columns count if the file gives a position
      */
-    Found found(Dialect dialect, String database, Doubts doubts) {
-        BigInteger position = last == null ? next : last.add(increment);
-        boolean said = exhausted || position != null;
+    Found found(String file, String database, Doubts doubts, boolean columns) {
+        catchUp();
+        giveUpCache();
+        boolean said = exhausted || last != null || next != null;
+        BigInteger position = upcoming();
+        Unknown unknown = failed != null ? failed : lost;
+        if (unknown == null && (columns || !said || follows != null) && !cycle) {
+            unknown = values.unknown;
+        }
         String doubt = "";
-        if (exhausted && defined) {
+        if (unknown != null) {
+            doubt = unknown.describe(file);
+            position = null;
+        } else if (exhausted && defined) {
             position = ascending() ? maximum().add(increment) : minimum().add(increment);
-        } else if (position == null || !defined) {
+        } else if (!said || !defined) {
             Doubts.Answer answer = doubts.about(this);
             doubt = answer.doubt();
-            position = answer.atStart() ? start() : null;
+            position = answer.atStart() ? position : null;
         }
-        List<String> parts = place.parts();
         return new Found(
                 database,
-                parts.get(1),
-                parts.get(2),
+                place.schema(),
+                place.object(),
                 place.column(),
                 quoted,
-                name(dialect),
+                typeName(),
                 increment,
                 minimum(),
                 maximum(),
                 cycle,
-                restart(dialect),
+                restart(),
                 last,
                 position,
                 said,
-                least,
-                greatest,
+                values.least(),
+                values.greatest(),
                 doubt);
     }
 }

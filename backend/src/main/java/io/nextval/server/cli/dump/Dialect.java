@@ -24,7 +24,10 @@ public enum Dialect {
             "\\bOWNED BY\\b",
             "\\bLANGUAGE '?plpgsql\\b",
             "\\b(big|small)?serial\\b",
-            "\\bsetval\\s*\\(\\s*'"),
+            "^-- Adminer .* PostgreSQL\\b",
+            "\\bpg_get_serial_sequence\\b",
+            "^DO\\s+\\$",
+            "\\b(set|next)val\\s*\\(\\s*'"),
     MYSQL(
             "MariaDB or MySQL",
             "^-- (MySQL|MariaDB|phpMyAdmin SQL) dump",
@@ -33,7 +36,7 @@ public enum Dialect {
             "\\bENGINE\\s*=",
             "\\bAUTO_INCREMENT\\b",
             "^DELIMITER\\b",
-            "\\bsetval\\s*\\(\\s*[`a-z]"),
+            "\\bsetval\\s*\\(\\s*(?!pg_)[`a-z]"),
     ORACLE(
             "Oracle",
             "^--  DDL for \\w+ ",
@@ -157,6 +160,11 @@ public enum Dialect {
     /** Whether identity and serial columns have sequences of their own that SQL can name. */
     boolean columnsHaveSequences() {
         return this == POSTGRESQL || this == STANDARD;
+    }
+
+    /** Whether a draw moves the stored position to the end of a block of CACHE values. */
+    boolean storesCachedBlock() {
+        return this == POSTGRESQL || this == MYSQL || this == STANDARD;
     }
 
     /** Whether a dump's START is where the sequence is, unless it says another value. */

@@ -22,11 +22,7 @@ record Doubts(Dialect dialect, boolean whole, boolean rows, boolean positions) {
             return new Answer(false, "the file does not define it; dump definitions and data");
         }
         boolean column = counter.place.column() != null;
-        boolean seen = counter.least != null;
-        if (counter.computed && !seen) {
-            return new Answer(
-                    false, "only a server can compute how far the file sets it; " + wayOut(column));
-        }
+        boolean seen = counter.values.least() != null;
         if (seen || dialect.startIsPosition()) {
             return new Answer(true, "");
         }

@@ -2,6 +2,7 @@ package io.nextval.server.cli.dump;
 
 import io.nextval.server.config.StartupException;
 import io.nextval.server.config.TextFile;
+import io.nextval.server.config.UnreadableText;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,19 +31,50 @@ public record Dump(Dialect dialect, List<Found> found, boolean cut) {
     public static Dump read(
             InputStream in, String name, @Nullable Charset encoding, @Nullable Dialect said)
             throws IOException {
+        return read(in, name, encoding, said, true);
+    }
+
+    /**
+     * The same, for a reader who may not care about the values of columns.
+     *
+     * @param columns false if unknown values do not matter where the file gives a position
+     */
+    public static Dump read(
+            InputStream in,
+            String name,
+            @Nullable Charset encoding,
+            @Nullable Dialect said,
+            boolean columns)
+            throws IOException {
         BufferedInputStream bytes = new BufferedInputStream(in);
         Charset charset = encoding == null ? DeclaredEncoding.of(bytes) : encoding;
         Reader text = TextFile.withBytes(bytes, name, charset);
         Characters characters = new Characters(text);
         String beginning = characters.beginning();
+        if (beginning.stripLeading().matches("(?s)(<[?!\\w]|\\{\\s*\"|\\[\\s*\\{).*")) {
+            throw new UnreadableText(
+                    name
+                            + " is not an SQL script, but XML or JSON. Import from the database itself, or from SQL that its dump or migration tool writes");
+        }
         Dialect dialect = said == null ? recognise(beginning, name) : said;
         Tokens tokens = new Tokens(characters, dialect, name);
         Contents contents = new Contents(dialect);
-        new Statements(tokens, contents).read();
+        boolean any = new Statements(tokens, contents).read();
         boolean dump = dialect.isDump(beginning);
         boolean ends = dialect == Dialect.POSTGRESQL || dialect == Dialect.MYSQL;
         boolean cut = dump && ends && !tokens.hasLastLine() && !beginning.contains("phpMyAdmin");
-        return new Dump(dialect, contents.found(dump && dialect == Dialect.POSTGRESQL), cut);
+        if (!any && !dump) {
+            throw tokens.refusal("is empty: it has no SQL statement");
+        }
+        List<Found> found = contents.found(name, dump && dialect == Dialect.POSTGRESQL, columns);
+        if (cut) {
+            found.removeIf(Found::isUnreadPart);
+            found.add(
+                    Found.unread(
+                            name
+                                    + " lacks the last line of a dump: it may be cut off; use a whole one"));
+        }
+        return new Dump(dialect, found, cut);
     }
 
     private static Dialect recognise(String beginning, String name) {

@@ -3,6 +3,8 @@ package io.nextval.server.cli.dump;
 import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The least and the greatest value that a column has in the data of a dump. */
 final class Extremes {
@@ -11,45 +13,69 @@ final class Extremes {
     /** More digits than any column's number has. */
     private static final int DIGITS_MAX = 40;
 
+    /** The first reason why the column may have other values too. */
+    @Nullable Unknown unknown;
+
     private @Nullable BigInteger least;
     private @Nullable BigInteger greatest;
     private long leastLong = Long.MAX_VALUE;
     private long greatestLong = Long.MIN_VALUE;
 
     @Nullable BigInteger least() {
+        fold();
         return least;
     }
 
     @Nullable BigInteger greatest() {
+        fold();
         return greatest;
     }
 
-    /** Takes a value as it is written; what is no number does not count. */
-    void add(CharSequence value) {
+    /** Most values fit into a long, and are compared without an allocation. */
+    private void fold() {
+        if (leastLong <= greatestLong) {
+            add(BigInteger.valueOf(leastLong));
+            add(BigInteger.valueOf(greatestLong));
+        }
+    }
+
+    /** Takes a value as it is written; false if that is not a decimal integer. */
+    boolean add(CharSequence value) {
         int from = value.length() > 0 && (value.charAt(0) == '-' || value.charAt(0) == '+') ? 1 : 0;
         int to = from;
         while (to < value.length() && value.charAt(to) >= '0' && value.charAt(to) <= '9') {
             to++;
         }
-        boolean whole = to == value.length() || value.charAt(to) == '.' || value.charAt(to) == ' ';
-        if (to == from || !whole || to - from > DIGITS_MAX) {
-            return;
+        for (int i = to; i < value.length(); i++) {
+            if (value.charAt(i) != (i == to ? '.' : '0')) {
+                return false;
+            }
         }
-        if (to - from > LONG_DIGITS) {
-            take(new BigInteger(value.subSequence(value.charAt(0) == '+' ? 1 : 0, to).toString()));
-            return;
-        }
-        long number = Long.parseLong(value, from, to, 10);
-        number = value.charAt(0) == '-' ? -number : number;
-        if (number < leastLong || number > greatestLong) {
+        if (to == from || to - from > DIGITS_MAX) {
+            return false;
+        } else if (to - from > LONG_DIGITS) {
+            add(new BigInteger(value.subSequence(0, to).toString()));
+        } else {
+            long number = Long.parseLong(value, 0, to, 10);
             leastLong = Math.min(leastLong, number);
             greatestLong = Math.max(greatestLong, number);
-            take(BigInteger.valueOf(number));
         }
+        return true;
     }
 
-    private void take(BigInteger number) {
+    void add(BigInteger number) {
         least = least == null ? number : least.min(number);
         greatest = greatest == null ? number : greatest.max(number);
+    }
+
+    void addAll(Extremes other) {
+        Stream.of(other.least(), other.greatest()).filter(Objects::nonNull).forEach(this::add);
+        unknown = unknown == null ? other.unknown : unknown;
+    }
+
+    void addUnknown(long line, String cause) {
+        if (unknown == null) {
+            unknown = new Unknown(line, cause);
+        }
     }
 }

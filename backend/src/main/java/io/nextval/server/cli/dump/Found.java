@@ -37,4 +37,18 @@ public record Found(
         boolean said,
         @Nullable BigInteger least,
         @Nullable BigInteger greatest,
-        String doubt) {}
+        String doubt) {
+
+    /** Stands for the sequences that a statement may define which was not understood. */
+    static Found unread(String reason) {
+        BigInteger one = BigInteger.ONE;
+        return new Found(
+                "", "", "", null, false, "bigint", one, one, one, false, one, null, null, false,
+                null, null, reason);
+    }
+
+    /** Whether this is no sequence, but a part of the file that may define some. */
+    public boolean isUnreadPart() {
+        return object.isEmpty();
+    }
+}

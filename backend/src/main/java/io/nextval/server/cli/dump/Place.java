@@ -11,6 +11,27 @@ import java.util.List;
  * @param column null for a table or a sequence
  */
 record Place(List<String> parts, @Nullable String column) {
+    String database() {
+        return parts.get(0);
+    }
+
+    String schema() {
+        return parts.get(1);
+    }
+
+    String object() {
+        return parts.get(2);
+    }
+
+    Place withSchema(String name) {
+        return new Place(List.of(database(), name, object()), column);
+    }
+
+    /** Another object in the same schema. */
+    Place withObject(String name) {
+        return new Place(List.of(database(), schema(), name), null);
+    }
+
     Place withColumn(String name) {
         return new Place(parts, name);
     }

@@ -5,81 +5,128 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
-/** CREATE TABLE and ALTER TABLE: which columns there are, and what numbers them. */
+/** CREATE TABLE: which columns there are, and what numbers them. */
 final class TableStatements {
     /** What begins a part of CREATE TABLE that is no column. */
     private static final Set<String> CONSTRAINTS =
-            Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "FOREIGN", "CHECK", "EXCLUDE", "LIKE");
+            Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "FOREIGN", "CHECK");
 
-    private static final Set<String> MYSQL_KEYS = Set.of("KEY", "INDEX", "FULLTEXT", "SPATIAL");
+    private static final Set<String> KEYS = Set.of("KEY", "INDEX", "FULLTEXT", "SPATIAL");
 
     private final Tokens tokens;
     private final Contents contents;
     private final Dialect dialect;
+    private final ColumnDefinitions columns;
 
     TableStatements(Tokens tokens, Contents contents) {
         this.tokens = tokens;
         this.contents = contents;
         this.dialect = contents.dialect();
+        this.columns = new ColumnDefinitions(tokens, contents);
     }
 
-    /** Behind CREATE TABLE. */
-    void create() throws IOException {
-        boolean once = tokens.accept("IF") && tokens.accept("NOT") && tokens.accept("EXISTS");
-        Place place = contents.place(tokens.name());
-        if (!tokens.accept('(') || (once && contents.knownTable(place) != null)) {
+    /** After CREATE TABLE. */
+    void create(boolean replace, boolean temporary) throws IOException {
+        boolean once = tokens.acceptIfExists();
+        Place place = contents.place(tokens.requiredName());
+        Table old = contents.tables().at(place);
+        if (old != null && !old.columns.isEmpty() && !replace) {
+            if (!once) {
+                contents.fail(
+                        old,
+                        contents.because(
+                                "the table " + place.object() + " is defined a second time"));
+            }
             return;
+        } else if (old != null) {
+            contents.drop(old);
         }
-        Table table = contents.newTable(place);
+        Table table = contents.tables().add(new Table(place));
+        table.temporary = temporary || place.object().startsWith("#");
+        table.ordered = true;
+        if (tokens.accept("PARTITION") && tokens.accept("OF")) {
+            inherit(table, contents.table(tokens.requiredName()));
+        } else if (tokens.accept("LIKE")) {
+            like(table, 0);
+        }
+        if (tokens.accept('(')) {
+            parts(table);
+        }
+        options(table);
+        Unknown earlier = contents.mayExist();
+        if (once && earlier != null) {
+            contents.fail(table, earlier);
+        }
+    }
+
+    private void parts(Table table) throws IOException {
         while (tokens.depth() > 0 && tokens.next()) {
-            if (isName() && !isConstraint()) {
-                Table.Column column = table.add(dialect.name(tokens.text(), isQuoted()));
-                define(table, column, isQuoted(), 1);
-            } else {
-                skipPart(1);
-            }
-        }
-        while (tokens.next()) {
-            if (tokens.word().equals("AUTO_INCREMENT")) {
-                isAt(table, tokens.number());
+            String word = tokens.word();
+            if (word.equals("LIKE")) {
+                like(table, 1);
+            } else if (word.equals("SELECT")) {
+                query(table);
+            } else if (tokens.isName() && !isConstraint(tokens, dialect)) {
+                boolean quoted = tokens.kind() == Tokens.Kind.NAME;
+                String name = dialect.name(tokens.text(), quoted);
+                if (isConstraintWithWord(word)) {
+                    tokens.skipItem(1);
+                } else {
+                    columns.read(table, table.column(dialect, name), quoted, 1, false);
+                }
+            } else if (!tokens.endsItem(1)) {
+                tokens.skipItem(1);
             }
         }
     }
 
-    /** Behind ALTER TABLE. */
-    void alter() throws IOException {
-        tokens.accept("ONLY");
-        if (tokens.accept("IF")) {
-            tokens.accept("EXISTS");
-        }
-        Table table = contents.table(contents.place(tokens.name()));
-        @Nullable List<String> draw = null;
+    /** Whether the current word begins a constraint or an index. */
+    static boolean isConstraint(Tokens tokens, Dialect dialect) {
+        String word = tokens.word();
+        return CONSTRAINTS.contains(word)
+                || ((dialect == Dialect.MYSQL || dialect == Dialect.SQL_SERVER)
+                        && KEYS.contains(word));
+    }
+
+    /** These words may also name a column. */
+    private boolean isConstraintWithWord(String word) throws IOException {
+        return (word.equals("EXCLUDE") && (tokens.isNext('(') || tokens.accept("USING")))
+                || (word.equals("PERIOD") && tokens.accept("FOR"));
+    }
+
+    private void options(Table table) throws IOException {
         while (tokens.next()) {
-            switch (tokens.word()) {
-                case "ALTER", "MODIFY", "CHANGE" -> {
-                    tokens.accept("COLUMN");
-                    column(table);
-                }
-                case "ADD" -> {
-                    boolean column = tokens.accept("COLUMN");
+            switch (tokens.depth() > 0 && !tokens.word().equals("SELECT") ? "" : tokens.word()) {
+                case "AUTO_INCREMENT" -> isAt(table, tokens.number(), contents);
+                case "INHERITS" -> {
                     tokens.accept('(');
-                    tokens.next();
-                    boolean other = isConstraint() || tokens.word().equals("DEFAULT");
-                    tokens.back();
-                    if (column || !other) {
-                        column(table);
+                    List<Column> own = List.copyOf(table.columns);
+                    table.columns.clear();
+                    do {
+                        inherit(table, contents.table(tokens.requiredName()));
+                    } while (tokens.accept(','));
+                    for (Column column : own) {
+                        Column inherited = table.find(dialect, column.name);
+                        if (inherited == null) {
+                            table.columns.add(column);
+                        } else {
+                            column.defaults.forEach(inherited::addDefault);
+                        }
                     }
                 }
-                case "AUTO_INCREMENT" -> isAt(table, tokens.number());
-                case "NEXT" -> draw = Draws.at(tokens);
-                case "FOR" -> {
-                    // SQL Server: ADD DEFAULT (NEXT VALUE FOR s) FOR column
-                    List<String> column = tokens.name();
-                    if (draw != null && !column.isEmpty()) {
-                        table.column(dialect, column.get(0)).draws.add(contents.place(draw));
+                case "SELECT", "EXECUTE", "TABLE", "OF" -> query(table);
+                case "AS" -> {
+                    if (!tokens.accept("SECUREFILE")
+                            && !tokens.accept("BASICFILE")
+                            && table.columns.stream().allMatch(column -> column.type.isEmpty())) {
+                        query(table);
+                    }
+                }
+                case "SEQUENCE" -> {
+                    if (dialect == Dialect.MYSQL) {
+                        contents.mayHaveMore(contents.because("a sequence is defined as a table"));
                     }
                 }
                 default -> {}
@@ -87,141 +134,69 @@ final class TableStatements {
         }
     }
 
-    private void column(Table table) throws IOException {
-        tokens.accept('(');
-        int depth = tokens.depth();
-        if (tokens.next() && isName()) {
-            String name = dialect.name(tokens.text(), isQuoted());
-            define(table, table.column(dialect, name), isQuoted(), depth);
-        }
+    private void inherit(Table table, Table parent) {
+        parent.adopt(dialect, table);
+        table.ordered &= parent.ordered;
     }
 
-    /** What follows the name of a column, up to the comma or parenthesis behind it. */
-    private void define(Table table, Table.Column column, boolean quoted, int depth)
-            throws IOException {
-        boolean typed = false;
-        while (tokens.next() && !isPartEnd(depth)) {
+    /** The rest of the statement is a query that fills the table. */
+    private void query(Table table) throws IOException {
+        Unknown why = contents.because("CREATE TABLE takes its rows from a query");
+        String word = tokens.word();
+        contents.code().write(table, why);
+        table.ordered = false;
+        Words words = tokens.restAsWords();
+        words.add(word);
+        contents.code().run(words, why);
+    }
+
+    /** After LIKE. MySQL copies everything; PostgreSQL what INCLUDING names. */
+    private void like(Table table, int depth) throws IOException {
+        Table source = contents.table(tokens.requiredName());
+        boolean defaults = dialect == Dialect.MYSQL;
+        boolean identity = defaults;
+        boolean including = true;
+        while (tokens.next() && !tokens.endsItem(depth)) {
             String word = tokens.word();
-            if (column.counter != null && word.equals("SEQUENCE") && tokens.accept("NAME")) {
-                column.counter.at(contents.place(tokens.name()));
-                continue;
+            including = word.equals("INCLUDING") || (including && !word.equals("EXCLUDING"));
+            if (word.equals("ALL") || word.equals("DEFAULTS")) {
+                defaults = including;
             }
-            switch (word) {
-                case "IDENTITY" -> identity(number(table, column, quoted));
-                case "AUTO_INCREMENT", "AUTOINCREMENT" -> number(table, column, quoted);
-                case "UNSIGNED" -> unsigned(column);
-                case "DEFAULT", "ADD", "SET", "GENERATED", "AS", "ON", "NULL", "NOT" -> {}
-                case "RESTART" -> {
-                    Counter counter = number(table, column, quoted);
-                    SequenceOptions.take(tokens, counter);
-                    contents.hasPositions();
-                }
-                default -> {
-                    if (column.counter != null) {
-                        SequenceOptions.take(tokens, column.counter);
-                    } else if (!typed && isName()) {
-                        type(table, column, quoted);
-                    } else {
-                        draws(column);
-                    }
-                }
+            if (word.equals("ALL") || word.equals("IDENTITY")) {
+                identity = including;
             }
-            typed = true;
         }
-        if (column.counter != null) {
-            contents.add(column.counter);
+        table.ordered &= source.ordered;
+        if (source.columns.isEmpty() && (defaults || identity)) {
+            contents.mayHaveMore(
+                    contents.because("LIKE names a table that the file does not define"));
         }
-    }
-
-    private void type(Table table, Table.Column column, boolean quoted) throws IOException {
-        String type = tokens.text().toLowerCase(Locale.ROOT);
-        if (type.equals("nextval") || type.equals("next")) {
-            draws(column);
-            return;
-        }
-        column.type = type;
-        if (type.endsWith("serial") || type.matches("serial[248]")) {
-            number(table, column, quoted);
-        }
-    }
-
-    private void draws(Table.Column column) throws IOException {
-        List<String> drawn = Draws.at(tokens);
-        if (drawn != null) {
-            column.draws.add(contents.place(drawn));
-        }
-    }
-
-    private static void unsigned(Table.Column column) {
-        column.unsigned = true;
-        if (column.counter != null) {
-            column.counter.unsigned = true;
-        }
-    }
-
-    /** The counter of a column; it has one from here on. */
-    private Counter number(Table table, Table.Column column, boolean quoted) {
-        if (column.counter != null) {
-            return column.counter;
-        }
-        Place place = table.place.withColumn(column.name);
-        if (dialect.columnsHaveSequences()) {
-            List<String> parts = table.place.parts();
-            String name = parts.get(2) + "_" + column.name + "_seq";
-            place = new Place(List.of(parts.get(0), parts.get(1), name), null);
-        }
-        Counter counter = new Counter(place, quoted);
-        counter.defined = true;
-        counter.type = column.type.isEmpty() ? counter.type : column.type;
-        counter.unsigned = column.unsigned;
-        column.counter = counter;
-        return counter;
-    }
-
-    /** SQL Server's {@code IDENTITY(1,1)}; the options of others are words. */
-    private void identity(Counter counter) throws IOException {
-        if (tokens.accept('(')) {
-            BigInteger start = tokens.number();
-            if (start != null) {
-                counter.start = start;
-                BigInteger increment = tokens.accept(',') ? tokens.number() : null;
-                counter.increment = increment == null ? counter.increment : increment;
+        for (Column original : List.copyOf(source.columns)) {
+            Column copy = table.column(dialect, original.name);
+            copy.type = original.type;
+            copy.unsigned = original.unsigned;
+            copy.hidden = original.hidden;
+            copy.generated = original.generated;
+            copy.defaultOnNull = original.defaultOnNull;
+            if (defaults) {
+                original.defaults.forEach(copy::addDefault);
+            }
+            if (identity && original.identity != null) {
+                columns.number(table, copy, false).copyOptions(original.identity, copy.values);
             }
         }
     }
 
     /** AUTO_INCREMENT=n: the next value of the table's numbered column. */
-    private void isAt(Table table, @Nullable BigInteger next) {
-        for (Table.Column column : table.columns) {
-            if (column.counter != null && next != null) {
-                column.counter.gives(next);
+    static void isAt(Table table, @Nullable BigInteger next, Contents contents) {
+        for (Column column : table.columns) {
+            if (column.identity != null && next == null) {
+                column.identity.lose(
+                        contents.because("the value of AUTO_INCREMENT is not a plain integer"));
+            } else if (column.identity != null && next != null) {
+                column.identity.gives(next.max(BigInteger.ONE));
                 contents.hasPositions();
             }
         }
-    }
-
-    private void skipPart(int depth) throws IOException {
-        while (!isPartEnd(depth) && tokens.next()) {
-            // Constraints and keys do not count.
-        }
-    }
-
-    private boolean isPartEnd(int depth) {
-        boolean comma = tokens.isSymbol(',') && tokens.depth() == depth;
-        return tokens.kind() == Tokens.Kind.END || comma || tokens.depth() < depth;
-    }
-
-    private boolean isName() {
-        return tokens.kind() == Tokens.Kind.WORD || isQuoted();
-    }
-
-    private boolean isQuoted() {
-        return tokens.kind() == Tokens.Kind.NAME;
-    }
-
-    private boolean isConstraint() {
-        String word = tokens.word();
-        return CONSTRAINTS.contains(word)
-                || (dialect == Dialect.MYSQL && MYSQL_KEYS.contains(word));
     }
 }

@@ -34,7 +34,9 @@ final class FileSource {
         for (String schema : schemas) {
             if (dump.found().stream().noneMatch(found -> isIn(found, schema))) {
                 TreeSet<String> known = new TreeSet<>();
-                dump.found().forEach(found -> known.add(found.schema()));
+                dump.found().stream()
+                        .filter(found -> !found.isUnreadPart())
+                        .forEach(found -> known.add(found.schema()));
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
                         "the file has no sequences in a schema '"
@@ -47,7 +49,9 @@ final class FileSource {
         for (Found found : dump.found()) {
             String name = name(found);
             boolean in = schemas.isEmpty() || schemas.stream().anyMatch(s -> isIn(found, s));
-            if (in && options.wanted().test(name)) {
+            if (found.isUnreadPart()) {
+                findings.add(new Unreadable("other sequences of the file", "?", found.doubt()));
+            } else if (in && options.wanted().test(name)) {
                 findings.add(finding(found, source(found), name));
             }
         }

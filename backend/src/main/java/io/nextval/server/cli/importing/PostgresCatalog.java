@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * PostgreSQL, 10 and newer. Serial and identity columns have sequences of their own, which are
- * imported under their names. A column counts that owns the sequence, or has it in its default.
+ * imported under their names. A column counts if its default is the bare {@code nextval} of the
+ * sequence, or if it owns the sequence and has no default.
  */
 final class PostgresCatalog implements SourceCatalog {
     private static final String SEQUENCES =
@@ -27,7 +28,7 @@ final class PostgresCatalog implements SourceCatalog {
             ORDER BY c.relname\
             """;
 
-    /** The columns that own a sequence, and those that draw from it by default. */
+    /** The columns whose values are those of a sequence. */
     private static final String COLUMNS =
             """
             SELECT n.nspname AS schema, t.relname AS table, a.attname AS column
@@ -36,12 +37,16 @@ final class PostgresCatalog implements SourceCatalog {
                   WHERE classid = 'pg_catalog.pg_class'::regclass AND objid = ?::oid
                     AND refclassid = 'pg_catalog.pg_class'::regclass
                     AND deptype IN ('a', 'i') AND refobjsubid > 0
+                    AND NOT EXISTS (SELECT FROM pg_catalog.pg_attrdef
+                                    WHERE adrelid = refobjid AND adnum = refobjsubid)
                   UNION
                   SELECT f.adrelid, f.adnum
                   FROM pg_catalog.pg_depend d
                   JOIN pg_catalog.pg_attrdef f ON f.oid = d.objid
                   WHERE d.classid = 'pg_catalog.pg_attrdef'::regclass AND d.refobjid = ?::oid
-                    AND d.refclassid = 'pg_catalog.pg_class'::regclass) x
+                    AND d.refclassid = 'pg_catalog.pg_class'::regclass
+                    AND pg_get_expr(f.adbin, f.adrelid)
+                        ~ '^[(]*nextval[(]''([^'']|'''')*''::regclass[)]([)]|::[a-z ]+([(][0-9,]+[)])*)*$') x
             JOIN pg_catalog.pg_class t ON t.oid = x.relation
             JOIN pg_catalog.pg_namespace n ON n.oid = t.relnamespace
             JOIN pg_catalog.pg_attribute a ON a.attrelid = x.relation AND a.attnum = x.number

@@ -65,7 +65,16 @@ final class DumpFuzzTest {
                     " nextval(",
                     " SELECT setval(",
                     "U&'\\+ffffff'",
-                    " BEGIN ");
+                    " BEGIN ",
+                    " RENAME TO ",
+                    " ALTER TABLE a ADD ",
+                    " INHERITS (",
+                    " LIKE ",
+                    " DEFAULT ",
+                    "INSERT INTO ",
+                    " UPDATE ",
+                    "${",
+                    " CREATE TRIGGER t ON ");
 
     @Test
     void readsOrRefusesAnyDamagedDump() throws IOException {
@@ -115,8 +124,7 @@ final class DumpFuzzTest {
 
     @Test
     void keepsNothingOfTheRows() throws IOException {
-        String start =
-                "-- MariaDB dump\nCREATE TABLE t (id int AUTO_INCREMENT, x text) ENGINE=x;\n";
+        String start = "CREATE TABLE t (id int AUTO_INCREMENT, x text) ENGINE=x;\n";
         String row = "(7,'" + "x".repeat(1_000) + "'),";
         int rows = 50_000;
         try (InputStream in = new Repeated(start + "INSERT INTO t VALUES ", row, rows)) {

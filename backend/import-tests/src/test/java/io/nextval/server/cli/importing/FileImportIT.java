@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -121,6 +122,67 @@ final class FileImportIT {
         Files.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
         ImportRun run = ImportRun.of(file.toString(), TO, "--dry-run");
         assertThat(run.out() + run.err()).contains(message).doesNotContain("Exception");
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.nextval.server.cli.importing.ScriptCase#all")
+    void understandsAScriptOrFailsItsSequences(ScriptCase script) throws Exception {
+        ImportRun run =
+                ImportRun.of(file("script.sql", script.text()), TO, "--dry-run", "--margin=0");
+
+        script.expected()
+                .forEach(
+                        (sequence, next) ->
+                                assertThat(run.line(sequence))
+                                        .containsPattern(
+                                                next.equals("failed")
+                                                        ? "failed: not read: .*script.sql(, line \\d+: .*; load the file| lacks)"
+                                                        : "\\| " + next + " \\| would be created"));
+        assertThat(run.out()).containsPattern("(?m)^" + script.expected().size() + " sequences?: ");
+        assertThat(run.exitCode()).isEqualTo(script.expected().containsValue("failed") ? 1 : 0);
+    }
+
+    @Test
+    void namesTheLineAndNeedsNoValuesOfColumnsIfToldSo() throws Exception {
+        String script =
+                file(
+                        "line.sql",
+                        "CREATE TABLE a (id serial);\nINSERT INTO a VALUES (1),\n(2 + 2);\nSELECT setval('a_id_seq', 9);");
+
+        assertThat(ImportRun.of(script, TO, "--dry-run").line("a_id_seq"))
+                .contains(script + ", line 3: a value of its column is computed; load the file");
+        assertThat(
+                        ImportRun.of(script, TO, "--dry-run", "--margin=0", "--no-columns")
+                                .line("a_id_seq"))
+                .endsWith("| 10 | would be created");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '^',
+            value = {
+                "^^ | is empty",
+                "-- only a comment | is empty",
+                "<?xml version='1.0'?><databaseChangeLog/> | is not an SQL script",
+                "{\"sequences\": []} | is not an SQL script",
+                "name,last_value | is not an SQL script: line 1 begins with \"name\"",
+                "databaseChangeLog: it's YAML | is not an SQL script",
+                "CREATE SEQUENCE ${tenant}_x.bills; | unresolved placeholder \"${tenant}_x.bills\" in line 1",
+                "CREATE SEQUENCE \"${schema}\".bills; | unresolved placeholder",
+                "CREATE SEQUENCE bills_${year}; | unresolved placeholder",
+                "SELECT setval('${schema}.bills', 5); | unresolved placeholder",
+                "CREATE SEQUENCE bills START {{ first }}; | unresolved placeholder",
+                "CREATE SEQUENCE [$(Schema)].[Bills]; | unresolved placeholder",
+                "CREATE SEQUENCE :schema.bills; | unresolved placeholder",
+                "CREATE SEQUENCE &owner..bills NOORDER; | unresolved placeholder"
+            })
+    void refusesAFileThatIsNoFinishedScript(String text, String message) throws Exception {
+        ImportRun run = ImportRun.of(file("other.sql", text), TO);
+
+        assertThat(run.err()).contains(message);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -64,4 +64,17 @@ final class ImportFaultIT {
             server.stop();
         }
     }
+
+    @Test
+    void aDryRunReadsAPipeAndNeedsNoCluster() throws Exception {
+        try (ImportProcess process =
+                ImportProcess.start(
+                        folder, Map.of(), "--from", "/dev/stdin", "--dry-run", "--margin=0")) {
+            process.pipe("CREATE SEQUENCE piped START 5; SELECT setval('piped', 41);");
+            ImportRun run = process.awaitEnd();
+
+            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(run.line("piped")).endsWith("| 42 | would be created");
+        }
+    }
 }

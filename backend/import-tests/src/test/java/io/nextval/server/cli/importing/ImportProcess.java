@@ -1,7 +1,9 @@
 package io.nextval.server.cli.importing;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +43,13 @@ final class ImportProcess implements AutoCloseable {
         builder.environment().putAll(environment);
         builder.redirectOutput(out.toFile()).redirectError(err.toFile());
         return new ImportProcess(builder.start(), out, err);
+    }
+
+    /** Writes its whole standard input. */
+    void pipe(String text) throws IOException {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(text.getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     boolean runs() {
