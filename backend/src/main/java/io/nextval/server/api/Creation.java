@@ -35,6 +35,7 @@ final class Creation {
     static HttpAnswer of(Connection connection, String text, Parameters parameters)
             throws SQLException {
         parameters.allow(OPTIONS);
+        Json json = parameters.json();
         QualifiedName name = Looks.name(text);
         SequenceOptions options = options(parameters);
         SequenceLook made;
@@ -45,7 +46,7 @@ final class Creation {
         }
         try (Statement statement = connection.createStatement()) {
             statement.execute(StatementText.of(new CreateSequence(name, false, options)));
-            return answer(201, made);
+            return answer(201, made, json);
         } catch (SQLException e) {
             if (!EXISTS.equals(e.getSQLState())) {
                 throw e;
@@ -56,11 +57,10 @@ final class Creation {
         if (other != null) {
             throw new SQLException(there.name() + " is there already, with " + other, EXISTS);
         }
-        return answer(200, there);
+        return answer(200, there, json);
     }
 
-    private static HttpAnswer answer(int status, SequenceLook sequence) {
-        Json json = new Json();
+    private static HttpAnswer answer(int status, SequenceLook sequence, Json json) {
         sequence.write(json);
         byte[] body = (json + "\n").getBytes(StandardCharsets.UTF_8);
         return new HttpAnswer(status, HttpAnswer.JSON, body, Map.of());

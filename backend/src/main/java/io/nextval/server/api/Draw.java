@@ -33,22 +33,24 @@ final class Draw {
         } else if (count != null && (count < 1 || count > ServerLimits.HTTP_COUNT.value())) {
             throw Parameters.invalid("count is 1 to " + ServerLimits.HTTP_COUNT.value());
         }
-        boolean json = Accept.json(call.header("accept"));
+        Json body = parameters.json();
+        Json json = Accept.json(call.header("accept")) ? body : null;
         if (key != null) {
             return of(connection, name, key, json);
         }
         List<Long> numbers = next(connection, name, count);
-        return json ? json(numbers, count == null, null) : text(numbers);
+        return json != null ? json(json, numbers, count == null, null) : text(numbers);
     }
 
-    private static HttpAnswer of(Connection connection, String name, String key, boolean json)
+    private static HttpAnswer of(
+            Connection connection, String name, String key, @Nullable Json json)
             throws SQLException {
         try (PreparedStatement draw = connection.prepareStatement("SELECT number_for(?, ?)")) {
             draw.setString(1, name);
             draw.setString(2, key);
             List<Long> number = numbers(draw);
             SQLWarning warning = draw.getWarnings();
-            HttpAnswer answer = json ? json(number, true, warning) : text(number);
+            HttpAnswer answer = json != null ? json(json, number, true, warning) : text(number);
             return warning == null
                     ? answer
                     : answer.with(WarningHeader.NAME, WarningHeader.of(warning));
@@ -83,8 +85,8 @@ final class Draw {
                 200, numbers.stream().map(String::valueOf).collect(Collectors.joining("\n")));
     }
 
-    private static HttpAnswer json(List<Long> numbers, boolean one, @Nullable SQLWarning warning) {
-        Json json = new Json();
+    private static HttpAnswer json(
+            Json json, List<Long> numbers, boolean one, @Nullable SQLWarning warning) {
         json.object(
                 () -> {
                     if (one) {

@@ -11,7 +11,10 @@ import io.nextval.wire.Retry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -19,6 +22,9 @@ import java.util.concurrent.CompletionException;
  */
 final class Failures {
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+
+    private static final Set<String> NAME_ERRORS =
+            Set.of("0AX00", "3F000", "42601", "42602", "42P01");
 
     private Failures() {}
 
@@ -49,7 +55,26 @@ final class Failures {
             LOG.warn("a call over HTTP failed", error);
         }
         return Problem.of(
-                status, detail, parts.sqlState(), retry == Retry.UNKNOWN ? advice(call) : hint);
+                status,
+                detail,
+                parts.sqlState(),
+                retry == Retry.UNKNOWN ? advice(call) : withDots(hint, parts.sqlState(), call));
+    }
+
+    /** Whoever names a sequence after a version does not think of a schema. */
+    private static String withDots(String hint, String sqlState, HttpCall call) {
+        String name = call.path().size() > 1 ? call.path().get(1) : "";
+        if (!name.contains(".")
+                || name.contains("\"")
+                || name.startsWith("public.")
+                || !NAME_ERRORS.contains(sqlState)) {
+            return hint;
+        }
+        String quoted =
+                "a dot separates schema and name; if it is part of the name, write %22"
+                        + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20")
+                        + "%22";
+        return hint.startsWith("did you mean") ? hint + " Otherwise, " + quoted : quoted;
     }
 
     /** What the parser says, as if a server had said it. */

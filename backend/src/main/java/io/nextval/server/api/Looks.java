@@ -33,7 +33,7 @@ final class Looks {
     static HttpAnswer one(Connection connection, String name, Parameters parameters)
             throws SQLException {
         parameters.allow(List.of());
-        Json json = new Json();
+        Json json = parameters.json();
         look(connection, name(name)).write(json);
         return HttpAnswer.ok(HttpAnswer.JSON, json + "\n");
     }
@@ -84,17 +84,19 @@ final class Looks {
             }
             warning = text(query.getWarnings());
         }
-        return list(found, warning);
+        return list(found, warning, parameters);
     }
 
     private static String text(@Nullable SQLWarning warning) {
         return warning == null ? "" : String.valueOf(warning.getMessage());
     }
 
-    private static HttpAnswer list(List<SequenceLook> found, String warning) {
+    private static HttpAnswer list(List<SequenceLook> found, String warning, Parameters parameters)
+            throws SQLException {
         boolean more = found.size() > LIST_MAX;
         List<SequenceLook> shown = more ? found.subList(0, LIST_MAX) : found;
-        Json json = new Json();
+        Json json = parameters.json();
+        String numbers = parameters.text(Parameters.NUMBERS);
         json.object(
                 () -> {
                     json.array("sequences", shown, (item, look) -> look.write(item));
@@ -103,7 +105,8 @@ final class Looks {
                         json.field(
                                 "next",
                                 "/v1/sequences?after="
-                                        + URLEncoder.encode(last, StandardCharsets.UTF_8));
+                                        + URLEncoder.encode(last, StandardCharsets.UTF_8)
+                                        + (numbers == null ? "" : "&numbers=" + numbers));
                     }
                     if (!warning.isEmpty()) {
                         json.field("warning", warning);

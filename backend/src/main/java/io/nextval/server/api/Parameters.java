@@ -1,16 +1,22 @@
 package io.nextval.server.api;
 
 import io.nextval.server.config.Nearest;
+import io.nextval.server.http.Json;
 
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLDataException;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The parameters of one call. What is wrong with them is an error 22023. */
 final class Parameters {
+    /** Every call has this one. */
+    static final String NUMBERS = "numbers";
+
     private static final String INVALID = "22023";
 
     private final Map<String, List<String>> given;
@@ -20,7 +26,8 @@ final class Parameters {
     }
 
     /** Refuses others than these: one that was passed over would be missed too late. */
-    void allow(Collection<String> known) throws SQLDataException {
+    void allow(Collection<String> ofCall) throws SQLDataException {
+        List<String> known = Stream.concat(ofCall.stream(), Stream.of(NUMBERS)).toList();
         for (Map.Entry<String, List<String>> each : given.entrySet()) {
             String name = each.getKey();
             if (!known.contains(name)) {
@@ -29,9 +36,8 @@ final class Parameters {
                                 + name
                                 + "\""
                                 + Nearest.hint(name, known)
-                                + (known.isEmpty()
-                                        ? "; there are none here"
-                                        : "; there are " + String.join(", ", known)));
+                                + "; there are "
+                                + String.join(", ", known));
             } else if (each.getValue().size() > 1) {
                 throw invalid(name + " is there more than once");
             }
@@ -65,5 +71,14 @@ final class Parameters {
 
     static SQLDataException invalid(String why) {
         return new SQLDataException(why, INVALID);
+    }
+
+    /** A writer for the response, as the parameter {@code numbers} asks for. */
+    Json json() throws SQLException {
+        String numbers = text(NUMBERS);
+        if (numbers != null && !numbers.equals("string") && !numbers.equals("number")) {
+            throw invalid("numbers is string or number, and not \"" + numbers + '"');
+        }
+        return new Json("string".equals(numbers));
     }
 }

@@ -4,15 +4,26 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 
-/**
- * Writes one JSON text. Whole numbers that a script can not hold exactly are for its caller to
- * write as text. Used by one thread.
- */
+/** Writes one JSON text. Used by one thread. */
 public final class Json {
     private final StringBuilder out = new StringBuilder(4_096);
 
     /** Whether something stands before what comes next in the same braces. */
     private boolean comma;
+
+    private final boolean quotesIntegers;
+
+    public Json() {
+        this(false);
+    }
+
+    /**
+     * @param quotesIntegers whether integers are written as strings, which JavaScript does not
+     *     round above 2^53
+     */
+    public Json(boolean quotesIntegers) {
+        this.quotesIntegers = quotesIntegers;
+    }
 
     /** An object with what {@code fields} writes. */
     public Json object(Runnable fields) {
@@ -73,11 +84,9 @@ public final class Json {
         return this;
     }
 
-    /** A number that is exact below 2^53. */
     public Json field(String name, long value) {
         key(name);
-        out.append(value);
-        return this;
+        return integer(value);
     }
 
     /** A finite number. */
@@ -97,7 +106,15 @@ public final class Json {
     /** An item of an array. */
     public Json item(long value) {
         separate();
-        out.append(value);
+        return integer(value);
+    }
+
+    private Json integer(long value) {
+        if (quotesIntegers) {
+            quote(Long.toString(value));
+        } else {
+            out.append(value);
+        }
         return this;
     }
 

@@ -29,6 +29,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -93,7 +95,7 @@ public final class MetricsPage implements AutoCloseable {
                 new ArrayList<>(reading.figures(actor(question.user())).snapshots());
         Jvm.REGISTRY.scrape().forEach(all::add);
         ExpositionFormatWriter writer =
-                ExpositionFormats.init().findWriter(question.header("accept"));
+                ExpositionFormats.init().findWriter(withoutProtobuf(question.header("accept")));
         boolean packed = question.header("accept-encoding").contains("gzip");
         ByteArrayOutputStream body = new ByteArrayOutputStream(1 << 16);
         try (OutputStream out = packed ? new GZIPOutputStream(body) : body) {
@@ -106,6 +108,13 @@ public final class MetricsPage implements AutoCloseable {
                 writer.getContentType(),
                 body.toByteArray(),
                 packed ? Map.of("content-encoding", "gzip") : Map.of());
+    }
+
+    /** The library would choose protobuf, for which the distribution has no classes. */
+    private static String withoutProtobuf(String accept) {
+        return Stream.of(accept.split(",", -1))
+                .filter(range -> !range.contains("protobuf"))
+                .collect(Collectors.joining(","));
     }
 
     /** A user who was dropped a moment ago may nothing. */

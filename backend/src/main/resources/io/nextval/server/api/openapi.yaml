@@ -23,6 +23,7 @@ paths:
   /v1/sequences/{sequence}/next:
     parameters:
       - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
     post:
       operationId: next
       summary: Draws the next number, or several.
@@ -99,6 +100,7 @@ paths:
   /v1/sequences/{sequence}:
     parameters:
       - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
     get:
       operationId: look
       summary: Tells how a sequence is, and which number was the last.
@@ -158,6 +160,8 @@ paths:
         "504": { $ref: "#/components/responses/unknown" }
 
   /v1/sequences:
+    parameters:
+      - $ref: "#/components/parameters/numbers"
     get:
       operationId: list
       summary: Lists sequences by schema and name, 1,000 at a time.
@@ -206,10 +210,19 @@ components:
       in: path
       required: true
       schema: { type: string }
+    numbers:
+      name: numbers
+      in: query
+      description: >
+        With `string`, a JSON response has its numbers in quotes, because JavaScript rounds
+        numbers above 2^53.
+      schema: { type: string, enum: [number, string], default: number }
   schemas:
     number:
-      type: integer
+      description: A string only in the response to a request with `numbers=string`.
+      type: [integer, string]
       format: int64
+      pattern: "^-?[0-9]+$"
     sequence:
       type: object
       required: [name, type, start, increment, minvalue, maxvalue, cycle, cache]

@@ -278,12 +278,10 @@ final class SequenceApiIT {
             assertThat(refused.headers().firstValue("allow").orElse("").split(", "))
                     .containsExactlyInAnyOrderElementsOf(description.methods(path));
             for (String method : description.methods(path)) {
-                List<String> known = description.parameters(path, method);
+                List<String> known = new ArrayList<>(description.parameters(path, method));
+                known.add("numbers"); // described once for all methods of the path
                 assertThat(call(method, asked + "?nonsense=1").body())
-                        .contains(
-                                known.isEmpty()
-                                        ? "; there are none here"
-                                        : "; there are " + String.join(", ", known) + "\"");
+                        .contains("; there are " + String.join(", ", known) + "\"");
             }
         }
         assertThat(boss.call("GET", "/v1/nonsense").body()).contains("/openapi.yaml has all");
@@ -346,5 +344,30 @@ final class SequenceApiIT {
         assertThat(nobody.call("GET", "/api/sequences").statusCode())
                 .as("on the machine itself the page needs no login")
                 .isEqualTo(200);
+    }
+
+    @Test
+    void givesNumbersAsStringsToWhoAsks() throws Exception {
+        String wide = "/v1/sequences/wide";
+        String[] json = {"Accept", "application/json"};
+        assertThat(call(boss, "PUT", wide + "?start=9007199254740993&numbers=string").body())
+                .contains("\"start\":\"9007199254740993\"");
+        assertThat(call(boss, "POST", wide + "/next?numbers=string", json).body())
+                .isEqualTo("{\"value\":\"9007199254740993\"}\n");
+        assertThat(call(boss, "POST", wide + "/next?numbers=text", json).statusCode())
+                .isEqualTo(400);
+        assertThat(call(boss, "POST", wide + "/next?count=1&numbers=string", json).body())
+                .isEqualTo("{\"values\":[\"9007199254740994\"]}\n");
+        assertThat(call(boss, "GET", wide + "?numbers=string").body())
+                .contains("\"last_value\":\"9007199254740994\"");
+    }
+
+    @Test
+    void saysHowToWriteANameWithDots() throws Exception {
+        assertThat(call(boss, "PUT", "/v1/sequences/5.10.0").body()).contains("write %225.10.0%22");
+        assertThat(call(boss, "PUT", "/v1/sequences/release%2F5.9").body())
+                .contains("write %22release%2F5.9%22");
+        assertThat(call(boss, "PUT", "/v1/sequences/%22release%2F5.9%22").statusCode())
+                .isEqualTo(201);
     }
 }

@@ -181,4 +181,22 @@ class MetricsIT {
                         .toList();
         assertThat(names).doesNotHaveDuplicates();
     }
+
+    @Test
+    void answersInTextAScraperThatPrefersProtobuf() throws IOException, InterruptedException {
+        String protobuf =
+                "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited;q=0.6";
+        assertThat(ask(1, "Accept", protobuf).headers().firstValue("content-type").orElseThrow())
+                .startsWith("text/plain; version=0.0.4");
+        assertThat(
+                        ask(
+                                        1,
+                                        "Accept",
+                                        protobuf
+                                                + ",application/openmetrics-text;version=1.0.0;q=0.5")
+                                .headers()
+                                .firstValue("content-type")
+                                .orElseThrow())
+                .startsWith("application/openmetrics-text");
+    }
 }
