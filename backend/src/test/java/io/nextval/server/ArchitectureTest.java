@@ -127,8 +127,8 @@ final class ArchitectureTest {
                     Map.entry(
                             "cli",
                             Set.of(
-                                    "cluster", "command", "config", "figures", "node", "observe",
-                                    "raft", "state")));
+                                    "catalog", "cluster", "command", "config", "figures", "node",
+                                    "observe", "raft", "state")));
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()

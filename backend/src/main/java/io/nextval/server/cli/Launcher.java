@@ -31,6 +31,9 @@ public final class Launcher {
 
     /** Runs the command that {@code args} name and returns the exit code of the process. */
     public int run(String... args) {
+        if (args.length == 1 && RootCommand.VERSION.contains(args[0])) {
+            return run("version");
+        }
         CommandLine commandLine = RootCommand.commandLine();
         commands(args).forEach(command -> commandLine.addSubcommand(command));
         commandLine.setOut(streams.out());

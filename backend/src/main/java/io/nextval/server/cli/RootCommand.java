@@ -8,6 +8,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
+import java.util.List;
+
 /** {@code nextval} itself: names the commands. */
 @Command(
         name = "nextval",
@@ -23,6 +25,7 @@ import picocli.CommandLine.Spec;
         })
 final class RootCommand implements Runnable {
     static final String VERBOSE = "--verbose";
+    static final List<String> VERSION = List.of("-V", "--version");
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -39,6 +42,10 @@ final class RootCommand implements Runnable {
                 OptionSpec.builder(VERBOSE)
                         .scopeType(ScopeType.INHERIT)
                         .description("Log more, and show stack traces.")
+                        .build());
+        spec.addOption(
+                OptionSpec.builder(VERSION.toArray(String[]::new))
+                        .description("Print the version.")
                         .build());
         return new CommandLine(spec);
     }

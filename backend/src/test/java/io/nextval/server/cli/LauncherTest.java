@@ -107,6 +107,12 @@ final class LauncherTest {
     }
 
     @Test
+    void takesTheVersionOptionOfOtherTools() {
+        assertThat(run("--version")).isZero();
+        assertThat(out.toString()).startsWith("nextval ");
+    }
+
+    @Test
     void endsWithExitCode4IfNoNodeOfTheUrlAnswers() {
         assertThat(run("sql", "127.0.0.1:1", "-c", "SELECT 1")).isEqualTo(4);
         assertThat(err.toString())

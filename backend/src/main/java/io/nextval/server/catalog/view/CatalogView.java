@@ -211,7 +211,7 @@ public enum CatalogView {
         return fill;
     }
 
-    List<CatalogColumn> columns() {
+    public List<CatalogColumn> columns() {
         return columns;
     }
 

@@ -92,6 +92,7 @@ public final class Console {
                         .history(new ConsoleHistory())
                         .variable(LineReader.SECONDARY_PROMPT_PATTERN, "nextval%M> ")
                         .variable(LineReader.INDENTATION, 0)
+                        .variable(LineReader.LIST_MAX, 2 * Keywords.ALL.size())
                         .variable(LineReader.HISTORY_SIZE, HISTORY_ENTRIES_MAX)
                         .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_ENTRIES_MAX)
                         .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)

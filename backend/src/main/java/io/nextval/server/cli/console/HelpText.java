@@ -1,9 +1,14 @@
 package io.nextval.server.cli.console;
 
-import java.util.LinkedHashMap;
+import io.nextval.server.catalog.view.CatalogView;
+
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What {@code \?} and {@code \h} print. */
 final class HelpText {
@@ -12,6 +17,7 @@ final class HelpText {
             General
               \\?                       this list
               \\h [STATEMENT]           syntax of a statement, or their names
+              \\h VIEWS                 list the catalog views
               \\conninfo                where this is connected
               \\q                       end (also exit, quit, Ctrl-D)
 
@@ -49,18 +55,56 @@ final class HelpText {
         String wanted = name.toUpperCase(Locale.ROOT).replaceAll("[\\s;]+", " ").strip();
         if (wanted.isEmpty()) {
             return "\\h STATEMENT shows the syntax of:\n  "
-                    + String.join("\n  ", STATEMENTS.keySet());
+                    + String.join("\n  ", STATEMENTS.keySet())
+                    + "\n\\h VIEWS lists the catalog views, and \\h VIEW_NAME shows the columns of one.";
+        } else if (wanted.equals("VIEWS")) {
+            return CatalogView.names().stream().sorted().collect(Collectors.joining("\n"));
+        } else if (!views(wanted).isEmpty()) {
+            return views(wanted);
         }
         String found =
                 STATEMENTS.entrySet().stream()
-                        .filter(entry -> entry.getKey().startsWith(wanted))
+                        .filter(
+                                entry ->
+                                        entry.getKey().startsWith(wanted)
+                                                || wanted.startsWith(entry.getKey() + " "))
                         .map(Map.Entry::getValue)
+                        .distinct()
                         .collect(Collectors.joining("\n\n"));
         return found.isEmpty() ? "There is no help for " + wanted + "; \\h lists all." : found;
     }
 
+    /** The names of the statements, as a user begins them. */
+    static List<String> topics() {
+        return List.copyOf(STATEMENTS.keySet());
+    }
+
+    /** The columns of the catalog views of this name, with a schema or without. */
+    private static String views(String name) {
+        return Stream.of(CatalogView.values())
+                .filter(
+                        view ->
+                                name.equalsIgnoreCase(view.viewName())
+                                        || name.equalsIgnoreCase(
+                                                view.schema() + "." + view.viewName()))
+                .map(
+                        view ->
+                                view.columns().stream()
+                                        .map(column -> column.name() + " " + column.typeName())
+                                        .collect(
+                                                Collectors.joining(
+                                                        "\n  ",
+                                                        "View "
+                                                                + view.schema()
+                                                                + "."
+                                                                + view.viewName()
+                                                                + ":\n  ",
+                                                        "")))
+                .collect(Collectors.joining("\n\n"));
+    }
+
     private static Map<String, String> statements() {
-        Map<String, String> statements = new LinkedHashMap<>();
+        Map<String, String> statements = new TreeMap<>();
         String options =
                 """
                 option: AS { smallint | integer | bigint } | INCREMENT [BY] n | START [WITH] n
@@ -87,6 +131,7 @@ final class HelpText {
                 """
                 ALTER SEQUENCE [IF EXISTS] name option … [RESTART [[WITH] n]]
                 ALTER SEQUENCE name QUOTA [KEYS limit] [ACCOUNTS limit]
+                ALTER SEQUENCE [IF EXISTS] name OWNER TO user
                 limit:  n | DEFAULT | UNLIMITED
                 """
                         + options);
@@ -126,9 +171,7 @@ final class HelpText {
                 "SELECT",
                 """
                 SELECT … FROM pg_sequences [WHERE …] [ORDER BY …] [LIMIT n]
-                  also: information_schema.sequences, information_schema.schemata,
-                  nextval.sequences, nextval.nodes, nextval.groups, nextval.settings,
-                  nextval.numbers, nextval.sequence_usage\
+                  also: nextval.sequences, nextval.nodes, nextval.numbers and more; \\h VIEWS lists all.\
                 """);
         statements.put(
                 "SETTLE",
@@ -143,10 +186,91 @@ final class HelpText {
         statements.put(
                 "SHOW",
                 """
-                SHOW { SEQUENCES | SCHEMAS | NODES | GROUPS | SETTINGS }
+                SHOW SEQUENCES [FROM schema] [LIKE 'pattern']
+                SHOW { SCHEMAS | USERS | SETTINGS } [LIKE 'pattern']
+                SHOW { NODES | GROUPS }
+                SHOW GRANTS [ON SEQUENCE name]
                 SHOW CREATE SEQUENCE name
                 SHOW { variable | ALL }\
                 """);
+        addUsers(statements);
+        addSession(statements);
+        statements.put("DESCRIBE", "DESCRIBE name");
+        statements.put("VALUES", "VALUES (expression, …)");
+        statements.put("WITH", "WITH name AS (query), … SELECT …");
+        statements.put("TABLE", "TABLE view\nThe same as SELECT * FROM view.");
+        statements.put("CALL", "CALL NEXT VALUE FOR name");
+        sameAs(statements, "NEXTVAL", "CURRVAL", "LASTVAL");
+        sameAs(statements, "SETTLE", "SETTLED", "VOID", "FORGET");
         return statements;
+    }
+
+    private static void addUsers(Map<String, String> statements) {
+        statements.put(
+                "CREATE USER", "CREATE USER [IF NOT EXISTS] name [PASSWORD 'text'] [SUPERUSER]");
+        statements.put(
+                "ALTER USER",
+                """
+                ALTER USER { name | CURRENT_USER }
+                  [PASSWORD { 'text' | NULL }] [SUPERUSER | NOSUPERUSER]\
+                """);
+        statements.put("DROP USER", "DROP USER [IF EXISTS] name, …");
+        String parts =
+                """
+                privilege:  USAGE | SELECT | UPDATE for sequences; USAGE | CREATE for schemas; ALL
+                object:     SEQUENCE name, … | ALL SEQUENCES IN SCHEMA name, … | SCHEMA name, …\
+                """;
+        statements.put(
+                "GRANT",
+                """
+                GRANT privilege, … ON object TO { user | PUBLIC }, …
+                GRANT pg_monitor TO user, …
+                """
+                        + parts);
+        statements.put(
+                "REVOKE",
+                """
+                REVOKE privilege, … ON object FROM { user | PUBLIC }, …
+                REVOKE pg_monitor FROM user, …
+                """
+                        + parts);
+    }
+
+    private static void addSession(Map<String, String> statements) {
+        statements.put(
+                "BEGIN",
+                """
+                { BEGIN | START TRANSACTION } [READ ONLY | READ WRITE] [ISOLATION LEVEL level]
+                { COMMIT | END | ROLLBACK | ABORT }
+                SAVEPOINT name | RELEASE name | ROLLBACK TO name
+                Only READ ONLY has an effect: ROLLBACK undoes nothing.\
+                """);
+        sameAs(
+                statements,
+                "BEGIN",
+                "START TRANSACTION",
+                "COMMIT",
+                "END",
+                "ROLLBACK",
+                "ABORT",
+                "SAVEPOINT",
+                "RELEASE");
+        statements.put(
+                "SET",
+                """
+                SET variable { TO | = } { value | DEFAULT }
+                SET search_path TO schema, …
+                SET TIME ZONE 'zone'
+                SET TRANSACTION { READ ONLY | READ WRITE }
+                SHOW ALL lists the variables.\
+                """);
+        statements.put("RESET", "RESET { variable | ALL }");
+        statements.put("USE", "USE schema");
+    }
+
+    private static void sameAs(Map<String, String> statements, String topic, String... others) {
+        for (String other : others) {
+            statements.put(other, Objects.requireNonNull(statements.get(topic)));
+        }
     }
 }

@@ -19,7 +19,10 @@ final class Keywords {
                                     + " RESTART RESTRICT ROLLBACK SCHEMA SELECT SEQUENCE SEQUENCES"
                                     + " SESSION SET SETTLE SETTLED SETVAL SHOW SMALLINT START"
                                     + " TABLE TO_CHAR TRANSACTION UNLIMITED VALUE VALUES VOID"
-                                    + " WHERE WITH WITHOUT")
+                                    + " WHERE WITH WITHOUT ABORT ADD CALL END GRANT GRANTS HOST"
+                                    + " ISOLATION LEVEL NOSUPERUSER ONLY OWNER PASSWORD RELEASE RESET"
+                                    + " REVOKE SAVEPOINT SUPERUSER TIME TO UPDATE USAGE USE USER"
+                                    + " WRITE ZONE")
                             .split(" ", -1));
 
     /** After these a person types a parenthesis, not a blank. */

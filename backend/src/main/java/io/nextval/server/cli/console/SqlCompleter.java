@@ -1,5 +1,8 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.server.catalog.view.CatalogView;
+import io.nextval.wire.program.SessionVariable;
+
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
@@ -8,31 +11,37 @@ import org.jline.reader.ParsedLine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Completes console commands, keywords in the case that was begun, and names of sequences. */
 final class SqlCompleter implements Completer {
     private static final List<String> FIRST =
-            List.of(
-                    "ALTER CLUSTER",
-                    "ALTER SEQUENCE",
-                    "BEGIN",
-                    "COMMENT ON SEQUENCE",
-                    "COMMIT",
-                    "CREATE SCHEMA",
-                    "CREATE SEQUENCE",
-                    "DESCRIBE",
-                    "DISCARD SEQUENCES",
-                    "DROP SCHEMA",
-                    "DROP SEQUENCE",
-                    "EXPLAIN",
-                    "ROLLBACK",
-                    "SELECT",
-                    "SET",
-                    "SHOW",
-                    "VALUES");
+            HelpText.topics().stream()
+                    .filter(topic -> !Keywords.FUNCTIONS.contains(topic))
+                    .map(topic -> topic.equals("COMMENT") ? "COMMENT ON SEQUENCE" : topic)
+                    .toList();
+
+    /** Those of pg_catalog need no schema. */
+    private static final List<String> VIEWS =
+            CatalogView.names().stream()
+                    .flatMap(name -> Stream.of(name, name.replace("pg_catalog.", "")).distinct())
+                    .toList();
+
+    private static final List<String> VARIABLES =
+            Stream.of(SessionVariable.values()).map(SessionVariable::variable).toList();
+    private static final Set<String> BEFORE_VIEWS = Set.of("FROM", "JOIN", "TABLE");
 
     private static final List<String> SHOWN =
-            List.of("CREATE SEQUENCE", "GROUPS", "NODES", "SCHEMAS", "SEQUENCES", "SETTINGS");
+            List.of(
+                    "ALL",
+                    "CREATE SEQUENCE",
+                    "GRANTS",
+                    "GROUPS",
+                    "NODES",
+                    "SCHEMAS",
+                    "SEQUENCES",
+                    "SETTINGS",
+                    "USERS");
 
     private static final List<String> OF_CLUSTER =
             List.of("ADD HOST", "REMOVE NODE", "SET REPLICAS");
@@ -41,7 +50,7 @@ final class SqlCompleter implements Completer {
     private static final List<String> SWITCH = List.of("on", "off");
 
     private static final Set<String> BEFORE_NAMES =
-            Set.of("SEQUENCE", "DESCRIBE", "FOR", "EXISTS", "FROM", "\\D", "\\DS");
+            Set.of("SEQUENCE", "DESCRIBE", "FOR", "EXISTS", "\\D", "\\DS");
 
     private final KnownNames names;
 
@@ -72,13 +81,38 @@ final class SqlCompleter implements Completer {
             case "\\PSET" -> add(candidates, before.equals("FORMAT") ? FORMATS : pset(before), "");
             case "\\TIMING", "\\X" -> add(candidates, SWITCH, "");
             case "\\D", "\\DS" -> add(candidates, names.get(word), "");
-            case "SHOW" -> add(candidates, before.equals("SHOW") ? SHOWN : names.get(word), word);
+            case "\\H", "\\HELP" -> {
+                add(candidates, HelpText.topics(), word);
+                add(candidates, VIEWS, "");
+            }
+            case "SHOW" -> {
+                add(candidates, before.equals("SHOW") ? SHOWN : names.get(word), word);
+                add(
+                        candidates,
+                        before.equals("SHOW") && !word.isEmpty() ? VARIABLES : List.of(),
+                        "");
+            }
             default -> {
                 if (isNext(words, "ALTER", "CLUSTER")) {
                     add(candidates, OF_CLUSTER, word);
                 } else if (isNext(words, "REMOVE", "NODE")) {
                     add(candidates, names.nodes(), "");
+                } else if (words.size() == 2 && Set.of("CREATE", "ALTER", "DROP").contains(first)) {
+                    add(
+                            candidates,
+                            FIRST.stream()
+                                    .filter(topic -> topic.startsWith(first + " "))
+                                    .map(topic -> topic.substring(first.length() + 1))
+                                    .toList(),
+                            word);
+                } else if (BEFORE_VIEWS.contains(before) && !first.equals("REVOKE")) {
+                    add(candidates, VIEWS, "");
+                    add(candidates, List.of("GENERATE_SERIES"), word);
+                    add(candidates, names.get(word), "");
                 } else if (!first.startsWith("\\")) {
+                    if (words.size() == 2 && (first.equals("SET") || first.equals("RESET"))) {
+                        add(candidates, VARIABLES, "");
+                    }
                     add(candidates, Keywords.ALL, word);
                     if (!word.isEmpty() || BEFORE_NAMES.contains(before)) {
                         add(candidates, names.get(word), "");

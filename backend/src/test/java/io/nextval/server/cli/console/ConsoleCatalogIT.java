@@ -46,4 +46,36 @@ final class ConsoleCatalogIT {
             console.see(PROMPT).type(CTRL_D).awaitEnd();
         }
     }
+
+    @Test
+    void completesViewsAndTheStatementsAboutUsers() throws Exception {
+        try (TypedConsole console = new TypedConsole(MEMORY, null)) {
+            console.see(PROMPT)
+                    .type("select id from nextval.nod")
+                    .tabUntil("es ")
+                    .type(";\r")
+                    .see("embedded");
+            console.see(PROMPT)
+                    .type("select count(*) from pg_namesp")
+                    .tabUntil("ace ")
+                    .type(";\r")
+                    .see("(1 row)");
+            console.see(PROMPT)
+                    .type("create us")
+                    .tabUntil("er ")
+                    .type("completer;\r")
+                    .see("CREATE");
+            console.see(PROMPT)
+                    .type("create sequence kept kee")
+                    .tabUntil("p ")
+                    .type("keys '1 day';\r")
+                    .see("CREATE SEQUENCE\n");
+            console.see(PROMPT)
+                    .type("gra")
+                    .tabUntil("nt ")
+                    .type("usage on sequence kept to completer;\r")
+                    .see("GRANT\n");
+            console.see(PROMPT).type(CTRL_D).awaitEnd();
+        }
+    }
 }
