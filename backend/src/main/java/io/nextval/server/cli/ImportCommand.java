@@ -307,7 +307,11 @@ final class ImportCommand implements Callable<Integer> {
             streams.err().println("Dry run: nothing was written.");
         }
         if (outcomes.isEmpty()) {
-            streams.err().println("There is nothing to import in " + source + ".");
+            streams.err()
+                    .println(
+                            "There is nothing to import in "
+                                    + source
+                                    + ": no sequence or numbered column is defined there, or none is selected.");
         }
         String steps = Steps.advice(outcomes);
         if (!steps.isEmpty()) {

@@ -117,7 +117,8 @@ final class Portal {
         for (int parameter : parameters) {
             Object name = values.get(parameter - 1);
             if (name == null) {
-                throw Refusals.of("22004", "the name of a sequence is null");
+                throw Refusals.of(
+                        "22004", "a parameter is null that names a sequence or gives the LIMIT");
             }
             names.add(new NameArgument(parameter, name.toString()));
         }

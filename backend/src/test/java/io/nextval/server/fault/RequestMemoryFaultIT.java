@@ -97,16 +97,17 @@ class RequestMemoryFaultIT {
             out.writeInt(PROTOCOL_3);
             out.write(login);
             assertThat(errorUntilReady(in)).isEmpty();
-            send(out, 'P', bytes("\0SELECT length($1)\0\0\0"));
+            query(out, in, "BEGIN"); // portals end with their transaction
+            send(out, 'P', bytes("long\0SELECT length($1)\0\0\0"));
             String error = "";
             int portals = 0;
-            while (error.isEmpty()) {
+            while (error.isEmpty() && portals < 1_000) {
                 error = bind(out, in, "p" + portals++);
             }
             assertThat(error).contains("53200");
             assertThat(portals).isGreaterThan(10);
 
-            send(out, 'C', bytes("Pp0\0"));
+            query(out, in, "ROLLBACK");
             assertThat(bind(out, in, "again")).isEmpty();
         }
     }
@@ -136,12 +137,18 @@ class RequestMemoryFaultIT {
         }
     }
 
+    private static void query(DataOutputStream out, DataInputStream in, String sql)
+            throws IOException {
+        send(out, 'Q', bytes(sql + "\0"));
+        assertThat(errorUntilReady(in)).isEmpty();
+    }
+
     /** Binds a portal with a parameter of 200 kB; returns the error, empty if there is none. */
     private static String bind(DataOutputStream out, DataInputStream in, String portal)
             throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         DataOutputStream fields = new DataOutputStream(body);
-        fields.write(bytes(portal + "\0\0\0\0\0\1"));
+        fields.write(bytes(portal + "\0long\0\0\0\0\1"));
         fields.writeInt(200_000);
         fields.write(bytes("x".repeat(200_000) + "\0\0"));
         send(out, 'B', body.toByteArray());

@@ -159,7 +159,8 @@ public final class StatementReader {
             return Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     word.toUpperCase(Locale.ROOT) + " is not supported",
-                    "only PostgreSQL's protocol has PREPARE and EXECUTE; with JDBC, use a PreparedStatement",
+                    "PREPARE name AS query and EXECUTE name work on PostgreSQL's protocol;"
+                            + " with JDBC, use a PreparedStatement",
                     position);
         } else if (OTHER_STATEMENTS.contains(word)) {
             return Errors.notSupported(word.toUpperCase(Locale.ROOT), position);

@@ -43,6 +43,9 @@ final class Column {
     /** The sequences that are dropped with it. */
     final Set<Counter> owned = new LinkedHashSet<>();
 
+    /** A sequence that has the name which its own would have: some tools export a serial so. */
+    @Nullable Counter namesake;
+
     Column(String name) {
         this.name = name;
     }
@@ -53,6 +56,9 @@ final class Column {
      */
     Set<Counter> sequences() {
         Set<Counter> sequences = new LinkedHashSet<>(defaults.isEmpty() ? owned : Set.of());
+        if (namesake != null) {
+            sequences.add(namesake);
+        }
         for (Expression expression : defaults) {
             if (expression.kind() == Expression.Kind.DRAW) {
                 sequences.addAll(expression.draws());
@@ -83,7 +89,7 @@ final class Column {
     /** One row leaves the value to the database. */
     void takeDefault(long line) {
         if (identity != null) {
-            drawn(identity.draw(line), line);
+            drawn(identity.draw(), line);
         } else if (defaults.isEmpty()) {
             blanks = true;
         }

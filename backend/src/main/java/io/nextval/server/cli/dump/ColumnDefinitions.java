@@ -1,5 +1,7 @@
 package io.nextval.server.cli.dump;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +119,10 @@ final class ColumnDefinitions {
                     tokens.skipParentheses();
                 }
                 case "INVISIBLE", "HIDDEN" -> column.hidden = true;
-                case "FIRST", "AFTER", "BEFORE", "VISIBLE" -> table.ordered = false;
+                case "FIRST" -> move(table, column, null);
+                case "AFTER" ->
+                        move(table, column, table.column(dialect, tokens.requiredName().get(0)));
+                case "BEFORE", "VISIBLE" -> table.ordered = false;
                 case "RENAME" -> {
                     tokens.accept("TO");
                     rename(table, column, tokens.requiredName().get(0));
@@ -165,6 +170,12 @@ final class ColumnDefinitions {
         return false;
     }
 
+    /** Puts a column after another one, or first. */
+    private static void move(Table table, Column column, @Nullable Column after) {
+        table.columns.remove(column);
+        table.columns.add(after == null ? 0 : table.columns.indexOf(after) + 1, column);
+    }
+
     /** ON NULL, and the actions of a foreign key, whose SET DEFAULT is no default. */
     private void on(Column column) throws IOException {
         if (tokens.accept("NULL")) {
@@ -206,9 +217,11 @@ final class ColumnDefinitions {
 
     /** After USING: anything but a cast of the column itself gives it other values. */
     private void converted(Column column, int depth) throws IOException {
-        boolean same = tokens.name().equals(List.of(column.name));
-        if (!SequenceArgument.skipCasts(tokens, depth) || !same) {
-            column.takeUnknown(contents.because("USING computes the values of its column"));
+        Unknown why = contents.because("USING computes the values of a column");
+        Expression values = new Expression(contents).read(tokens, depth, Set.of());
+        values.runOften(why);
+        if (!values.isOnly(column.name)) {
+            column.takeUnknown(why);
         }
     }
 
@@ -252,7 +265,7 @@ final class ColumnDefinitions {
         counter.follows = column.values;
         column.defaultOnNull = true;
         if (added && column.blanks) {
-            counter.lose(contents.because("AUTO_INCREMENT numbers the rows that have NULL or 0"));
+            counter.fail(contents.because("AUTO_INCREMENT numbers the rows that have NULL or 0"));
         }
     }
 
@@ -272,6 +285,12 @@ final class ColumnDefinitions {
     private Counter newCounter(Table table, Column column, boolean quoted) {
         Place place = table.place.withColumn(column.name);
         if (dialect.columnsHaveSequences()) {
+            Counter namesake =
+                    contents.counters()
+                            .at(
+                                    table.place.withObject(
+                                            sequenceName(table.place.object(), column.name, 0)));
+            column.namesake = namesake != null && namesake.owner == null ? namesake : null;
             int taken = 0;
             do {
                 place =

@@ -99,10 +99,8 @@ final class Counter extends Named {
     }
 
     /** The file itself draws a value; null if it is not known which. */
-    @Nullable BigInteger draw(long line) {
-        if (dialect.startIsOld() && place.column() == null && last == null && next == null) {
-            lose(new Unknown(line, "the file draws from it without saying how far it is"));
-        }
+    @Nullable BigInteger draw() {
+
         if (lost != null || failed != null || !defined) {
             return null;
         }

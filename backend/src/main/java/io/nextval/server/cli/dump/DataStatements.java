@@ -3,6 +3,7 @@ package io.nextval.server.cli.dump;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +56,10 @@ final class DataStatements {
         }
         Table table = target();
         contents.hasRows();
+        if (table.place.object().equals("sqlite_sequence")) {
+            sqlitePositions();
+            return;
+        }
         if (tokens.accept("PARTITION")
                 || (dialect == Dialect.SQL_SERVER && tokens.accept("WITH"))) {
             tokens.skipParentheses();
@@ -96,6 +101,28 @@ final class DataStatements {
                                     : "a setting changes how ids are generated"));
         }
         rest(table);
+    }
+
+    /**
+     * A dump of SQLite has the last value of each AUTOINCREMENT column as a row of its own table.
+     */
+    private void sqlitePositions() throws IOException {
+        tokens.skipParentheses();
+        boolean understood = tokens.accept("VALUES");
+        do {
+            String table = tokens.accept('(') && tokens.next() ? tokens.text() : "";
+            BigInteger last = tokens.accept(',') ? tokens.number() : null;
+            if (!understood || last == null || !tokens.accept(')')) {
+                contents.failAll(
+                        contents.because("these rows of sqlite_sequence are not understood"));
+                return;
+            }
+            for (Table known : contents.tables().mentionedIn(Words.of(table))) {
+                if (known.place.object().equalsIgnoreCase(table)) {
+                    TableStatements.isAt(known, last.add(BigInteger.ONE), contents);
+                }
+            }
+        } while (tokens.accept(','));
     }
 
     private Table target() throws IOException {

@@ -27,7 +27,7 @@ public enum Dialect {
             "^-- Adminer .* PostgreSQL\\b",
             "\\bpg_get_serial_sequence\\b",
             "^DO\\s+\\$",
-            "\\b(set|next)val\\s*\\(\\s*'"),
+            "\\bsetval\\s*\\(\\s*'"),
     MYSQL(
             "MariaDB or MySQL",
             "^-- (MySQL|MariaDB|phpMyAdmin SQL) dump",

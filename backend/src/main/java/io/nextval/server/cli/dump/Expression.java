@@ -191,10 +191,9 @@ final class Expression {
         } else if (!(call && kind == Kind.EMPTY && PROPOSED.contains(function))) {
             boolean alone = kind == Kind.EMPTY && !call && literal.length() == 0;
             is(Kind.OTHER);
-            onlyName =
-                    alone && (last == 0 || (last == 1 && name.get(0).equalsIgnoreCase("excluded")))
-                            ? function
-                            : null;
+            if (alone && (last == 0 || (last == 1 && name.get(0).equalsIgnoreCase("excluded")))) {
+                onlyName = function;
+            }
             if (last >= 0 && contents.code().defines(name.get(last))) {
                 routines.add(name.get(last));
             } else if (call && !inType) {
@@ -234,7 +233,7 @@ final class Expression {
         callRoutines(line);
         BigInteger value = null;
         for (Counter sequence : draws) {
-            value = sequence.draw(line);
+            value = sequence.draw();
         }
         return value;
     }

@@ -171,7 +171,9 @@ final class Queries {
         Unknown why =
                 contents.because(
                         "a procedure or prepared statement is run, and its code is not evaluated");
-        if (name.stream().anyMatch(contents.code()::defines)) {
+        if (routine.equalsIgnoreCase("sp_rename") && renamed()) {
+            return;
+        } else if (name.stream().anyMatch(contents.code()::defines)) {
             Words words = tokens.restAsWords();
             name.forEach(words::add);
             contents.code().run(words, why);
@@ -179,6 +181,41 @@ final class Queries {
                 || !HARMLESS.matcher(routine.toUpperCase(Locale.ROOT)).matches()) {
             contents.failAll(why);
         }
+    }
+
+    /**
+     * After SQL Server's sp_rename; false unless its arguments are plain strings in their order.
+     */
+    private boolean renamed() throws IOException {
+        if (!tokens.next() || tokens.kind() != Tokens.Kind.STRING) {
+            return false;
+        }
+        List<String> old = tokens.nameInText();
+        if (old.isEmpty()
+                || !tokens.accept(',')
+                || !tokens.next()
+                || tokens.kind() != Tokens.Kind.STRING) {
+            return false;
+        }
+        String name = tokens.text();
+        String kind =
+                tokens.accept(',') && tokens.next()
+                        ? tokens.text().toUpperCase(Locale.ROOT)
+                        : "OBJECT";
+        Table table = contents.find(contents.tables(), old);
+        Counter sequence = contents.find(contents.counters(), old);
+        if (kind.equals("COLUMN") && old.size() > 1) {
+            Table owner = contents.table(old.subList(0, old.size() - 1));
+            owner.column(contents.dialect(), last(old)).name = name;
+            contents.move(owner, owner.place);
+        } else if (kind.equals("OBJECT") && table != null) {
+            contents.move(table, table.place.withObject(name));
+        } else if (kind.equals("OBJECT") && sequence != null) {
+            contents.counters().move(sequence, sequence.place.withObject(name));
+        } else {
+            return kind.equals("INDEX");
+        }
+        return true;
     }
 
     /** After DBCC: {@code CHECKIDENT ('[dbo].[orders]', RESEED, 41)}. */

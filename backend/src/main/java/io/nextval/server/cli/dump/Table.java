@@ -22,6 +22,9 @@ final class Table extends Named {
     /** The words of its triggers and rules. */
     final List<Words> triggers = new ArrayList<>();
 
+    /** False if the file only uses it. */
+    boolean defined;
+
     boolean temporary;
 
     /** Whether {@link #columns} has all columns, in their order. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** ALTER TABLE and RENAME. */
@@ -91,6 +92,17 @@ final class TableChanges {
     private void actions(Table table) throws IOException {
         List<@Nullable BigInteger> positions = new ArrayList<>();
         String action = "";
+        boolean numbered = table.columns.stream().anyMatch(column -> column.identity != null);
+        int width = table.columns.size();
+        if (!table.defined && table.unknownRows == null) {
+            table.unknownRows =
+                    contents.because(
+                            "the file changes the table "
+                                    + table.place.object()
+                                    + " without defining it and its rows");
+            table.columns.forEach(
+                    column -> column.takeUnknown(Objects.requireNonNull(table.unknownRows)));
+        }
         while (tokens.next()) {
             if (tokens.word().equals("WITH")
                     && (tokens.accept("CHECK") || tokens.accept("NOCHECK"))) {
@@ -114,6 +126,14 @@ final class TableChanges {
             }
         }
         positions.forEach(next -> TableStatements.isAt(table, next, contents));
+        if (!positions.isEmpty()
+                && !numbered
+                && table.columns.size() > width
+                && (table.rows > 0 || table.unknownRows != null)) {
+            contents.fail(
+                    table,
+                    contents.because("AUTO_INCREMENT numbers the existing rows from a new start"));
+        }
     }
 
     /** Returns whether it has read the comma after the action too. */

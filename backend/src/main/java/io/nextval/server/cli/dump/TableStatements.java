@@ -46,6 +46,7 @@ final class TableStatements {
         Table table = contents.tables().add(new Table(place));
         table.temporary = temporary || place.object().startsWith("#");
         table.ordered = true;
+        table.defined = true;
         if (tokens.accept("PARTITION") && tokens.accept("OF")) {
             inherit(table, contents.table(tokens.requiredName()));
         } else if (tokens.accept("LIKE")) {
