@@ -23,6 +23,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -81,6 +82,24 @@ final class PgjdbcIT {
                 refuses(() -> askForTooLong(connection), "57014");
                 assertThat(draw(connection)).isEqualTo(24);
             }
+        }
+    }
+
+    /** When each login waited for the pause after the previous one, these took 20 seconds. */
+    @Test
+    void aConnectionForEachNumberDoesNotWait() throws Exception {
+        try (PostgresNode node = PostgresNode.start(folder, SecurityConfig.TRUST);
+                Connection first = node.connect("anna", "", "");
+                Statement statement = first.createStatement()) {
+            statement.execute("CREATE SEQUENCE orders");
+            long begin = System.nanoTime();
+            for (int i = 1; i <= 100; i++) {
+                try (Connection connection = node.connect("anna", "", "")) {
+                    assertThat(draw(connection)).isEqualTo(i);
+                }
+            }
+            assertThat(Duration.ofNanos(System.nanoTime() - begin))
+                    .isLessThan(Duration.ofSeconds(15));
         }
     }
 

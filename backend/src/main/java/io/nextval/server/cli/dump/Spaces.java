@@ -83,7 +83,7 @@ final class Spaces {
     }
 
     private boolean isLineComment() throws IOException {
-        return dialect != Dialect.MYSQL || in.peek(2) <= ' ';
+        return dialect != Dialect.MYSQL || isSpace(in.peek(2));
     }
 
     private void skipLine() throws IOException {
