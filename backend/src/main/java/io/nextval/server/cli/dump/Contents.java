@@ -19,6 +19,7 @@ final class Contents {
     private final UnreadCode code = new UnreadCode(this);
     private String database = "";
     private List<String> path;
+    private List<String> sessionPath;
     private long line;
     private boolean rows;
     private boolean positions;
@@ -31,9 +32,10 @@ final class Contents {
 
     Contents(Dialect dialect) {
         this.dialect = dialect;
-        this.counters = new Namespace<>(dialect);
-        this.tables = new Namespace<>(dialect);
+        this.counters = new Namespace<>(dialect, code::alias);
+        this.tables = new Namespace<>(dialect, code::alias);
         this.path = List.of(dialect.home());
+        this.sessionPath = path;
     }
 
     Dialect dialect() {
@@ -60,7 +62,17 @@ final class Contents {
 
     /** From here on, names without a schema are of these; none for the default. */
     void path(List<String> schemas) {
+        path(schemas, false);
+    }
+
+    /** The same; a local path ends with its transaction. */
+    void path(List<String> schemas, boolean local) {
         path = schemas.isEmpty() ? List.of(dialect.home()) : schemas;
+        sessionPath = local ? sessionPath : path;
+    }
+
+    void commit() {
+        path = sessionPath;
     }
 
     void beginStatement(long firstLine) {

@@ -8,16 +8,22 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** The objects of one kind that a file has defined so far, in the order of the file. */
 final class Namespace<T extends Named> {
     private final Dialect dialect;
+    private final BiConsumer<String, String> renamed;
     private final Set<T> all = new LinkedHashSet<>();
     private final Map<Place, T> byPlace = new HashMap<>();
     private final Map<String, Set<T>> byFirstWord = new HashMap<>();
 
-    Namespace(Dialect dialect) {
+    /**
+     * @param renamed is told the old and the new name of an object
+     */
+    Namespace(Dialect dialect, BiConsumer<String, String> renamed) {
+        this.renamed = renamed;
         this.dialect = dialect;
     }
 
@@ -44,6 +50,9 @@ final class Namespace<T extends Named> {
 
     void move(T object, Place to) {
         if (all.contains(object)) {
+            if (!object.place.object().equals(to.object())) {
+                renamed.accept(object.place.object(), to.object());
+            }
             unindex(object);
             object.place = to;
             index(object);

@@ -20,6 +20,7 @@ final class Queries {
                             + "|BINARY_UPGRADE_\\w+|PG_RESTORE_\\w+_STATS|SYSTEM_COMBINE_[BC]LOB|SP_(ADD|UPDATE)EXTENDEDPROPERTY|SP_FULLTEXT_DATABASE"
                             + "|SP_DB_VARDECIMAL_STORAGE_FORMAT|SP_ADDROLEMEMBER|SELECT|FROM|JOIN|ON|USING|WHERE|AND|OR|NOT|IN|ANY|EXISTS|OVER|IF|WHEN|THEN|ELSE");
 
+    private static final String FOR_ROWS = "a query uses it for an unknown number of rows";
     private static final Set<String> CLAUSES = Set.of("FROM", "WHERE", "INTO", "UNION", "LIMIT");
     private static final Set<String> ONE_ROW = Set.of("dual", "sysdummy1");
 
@@ -36,6 +37,7 @@ final class Queries {
     /** After the first word of a query. */
     void query() throws IOException {
         Set<Counter> used = new LinkedHashSet<>();
+        boolean series = false;
         do {
             if (tokens.accept("PG_CATALOG")) {
                 tokens.accept('.');
@@ -48,8 +50,12 @@ final class Queries {
             if (!tokens.isNextOf(CLAUSES)) {
                 read(0).runOnce(tokens.line());
                 used.addAll(item.draws());
+                series |= item.functions().contains("GENERATE_SERIES");
             }
         } while (tokens.accept(','));
+        if (series) {
+            used.forEach(sequence -> sequence.lose(contents.because(FOR_ROWS)));
+        }
         clauses(used);
     }
 
@@ -67,7 +73,7 @@ final class Queries {
     }
 
     private void clauses(Set<Counter> used) throws IOException {
-        Unknown why = contents.because("a query uses it for an unknown number of rows");
+        Unknown why = contents.because(FOR_ROWS);
         while (tokens.next()) {
             String word = tokens.word();
             if (word.equals("INTO")) {
@@ -150,7 +156,7 @@ final class Queries {
             List<String> schemas =
                     tokens.kind() == Tokens.Kind.STRING ? Settings.schemas(tokens.inText()) : null;
             if (schemas != null && tokens.accept(',')) {
-                contents.path(schemas);
+                contents.path(schemas, tokens.accept("TRUE"));
             } else {
                 contents.failAll(contents.because("the search path is computed"));
             }

@@ -26,6 +26,17 @@ final class Routines {
         contents.code().define(name, body(0));
     }
 
+    /** After ALTER FUNCTION or ALTER VIEW, which may give it a new name or a new query. */
+    void alter() throws IOException {
+        String name = name();
+        tokens.skipParentheses();
+        if (tokens.accept("RENAME") && tokens.accept("TO")) {
+            contents.code().alias(name(), name);
+        } else if (tokens.accept("AS")) {
+            contents.code().define(name, tokens.restAsWords());
+        }
+    }
+
     /** After CREATE VIEW, DOMAIN or SYNONYM. */
     void view(boolean materialized) throws IOException {
         String name = name();

@@ -68,11 +68,9 @@ final class Settings {
     /** After SET. */
     void set() throws IOException {
         do {
+            boolean local = tokens.accept("LOCAL");
             boolean unused =
-                    tokens.accept("SESSION")
-                            || tokens.accept("LOCAL")
-                            || tokens.accept("GLOBAL")
-                            || tokens.accept("CURRENT");
+                    tokens.accept("SESSION") || tokens.accept("GLOBAL") || tokens.accept("CURRENT");
             if (tokens.accept("STATEMENT")) {
                 contents.code()
                         .run(
@@ -83,7 +81,7 @@ final class Settings {
             String name = variable();
             unused = tokens.accept(':');
             unused = tokens.accept('=') || tokens.accept("TO");
-            assign(name);
+            assign(name, local);
         } while (tokens.accept(','));
     }
 
@@ -95,9 +93,9 @@ final class Settings {
                 : name.get(name.size() - 1).toUpperCase(Locale.ROOT).replace("@@", "");
     }
 
-    private void assign(String name) throws IOException {
+    private void assign(String name, boolean local) throws IOException {
         switch (name) {
-            case "SEARCH_PATH", "SCHEMA", "CURRENT_SCHEMA" -> contents.path(schemas(tokens));
+            case "SEARCH_PATH", "SCHEMA", "CURRENT_SCHEMA" -> contents.path(schemas(tokens), local);
             case "STANDARD_CONFORMING_STRINGS" -> {
                 tokens.next();
                 tokens.escapes(tokens.text().equalsIgnoreCase("off"));

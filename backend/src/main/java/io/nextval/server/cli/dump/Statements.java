@@ -13,8 +13,6 @@ final class Statements {
     private static final Set<String> HARMLESS =
             Set.of(
                     "START",
-                    "COMMIT",
-                    "END",
                     "SAVEPOINT",
                     "SAVE",
                     "RELEASE",
@@ -192,6 +190,7 @@ final class Statements {
             case "SET" -> settings.set();
             case "RESET" -> settings.reset();
             case "USE" -> settings.use();
+            case "COMMIT", "END" -> contents.commit();
             case "PREPARE" -> {} // EXECUTE is what counts
             case "ROLLBACK", "ABORT" ->
                     contents.failAll(contents.because("ROLLBACK undoes earlier statements"));
@@ -285,6 +284,8 @@ final class Statements {
             code(kind, modifiers.mention("materialized"));
         } else if (kind.equals("DOMAIN")) {
             routines.view(false);
+        } else if (ROUTINES.contains(kind) || VIEWS.contains(kind)) {
+            routines.alter();
         }
     }
 

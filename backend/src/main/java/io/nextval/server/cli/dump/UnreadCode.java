@@ -51,7 +51,8 @@ final class UnreadCode {
     }
 
     private final Contents contents;
-    private final Namespace<Routine> routines = new Namespace<>(Dialect.MYSQL); // ignores case
+    private final Namespace<Routine> routines =
+            new Namespace<>(Dialect.MYSQL, this::alias); // ignores case
 
     /** By the current statement. A table's defaults and triggers may write to it again. */
     private final Set<Table> written = new HashSet<>();
@@ -65,6 +66,14 @@ final class UnreadCode {
         Place place = new Place(List.of("", "", name), null);
         Routine routine = routines.at(place);
         (routine == null ? routines.add(new Routine(place)) : routine).words.addAll(words);
+    }
+
+    /**
+     * Code that has the one name may mean the other: a view keeps its objects when they are
+     * renamed.
+     */
+    void alias(String name, String meant) {
+        define(name, Words.of(meant));
     }
 
     boolean defines(String name) {
