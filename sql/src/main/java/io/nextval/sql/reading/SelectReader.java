@@ -107,8 +107,11 @@ final class SelectReader {
     }
 
     private static RowSource.Series series(long from, long to) {
-        return new RowSource.Series(
-                new Expression.Literal(from, "int8"), new Expression.Literal(to, "int8"));
+        return new RowSource.Series(literal(from), literal(to));
+    }
+
+    private static Expression literal(long value) {
+        return new Expression.Literal(value, value <= Integer.MAX_VALUE ? "int4" : "int8");
     }
 
     /** A number of a key comes from the cluster as it is, and not row by row. */
