@@ -1,6 +1,5 @@
 package io.nextval.server.cli.dump;
 
-
 import java.io.IOException;
 import java.util.List;
 
