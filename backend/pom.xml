@@ -267,7 +267,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- For other modules: golden files with their runner, clusters of processes. -->
+            <!-- For other modules: golden files with their runner, clusters of processes, a node. -->
             <id>golden-tests</id>
             <goals>
               <goal>test-jar</goal>
@@ -282,6 +282,7 @@
               <includes>
                 <include>io/nextval/server/golden/**</include>
                 <include>io/nextval/server/harness/**</include>
+                <include>io/nextval/server/postgres/PostgresNode.class</include>
                 <include>logback-test.xml</include>
               </includes>
             </configuration>
