@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -83,7 +84,7 @@ final class ProtocolComparisonIT {
                         .results()
                         .forEach(error -> states.add(error.group(1)));
                 int first = Arrays.mismatch(expected.toArray(), actual.toArray());
-                if (first >= 0) {
+                if (first >= 0 && !usesPortalOfFailedBind(actual, first)) {
                     differences.add(
                             String.join("\n", expected.subList(0, first + 1))
                                     + "\nbut Nextval: "
@@ -99,6 +100,19 @@ final class ProtocolComparisonIT {
                 "compared %d sequences with %d messages; SQLSTATEs %s%n", SEQUENCES, count, states);
         assertThat(differences).as("seed %d", SEED).isEmpty();
         assertThat(states).hasSizeGreaterThan(12);
+    }
+
+    /** PostgreSQL keeps half of such a portal until the failed transaction ends. */
+    private static boolean usesPortalOfFailedBind(List<String> answers, int at) {
+        Matcher use =
+                Pattern.compile("(?:E|D P) (\"\\w*\").* -> E ERROR 34000").matcher(answers.get(at));
+        return use.matches()
+                && answers.subList(0, at).stream().anyMatch(line -> line.endsWith("Z E"))
+                && answers.subList(0, at).stream()
+                        .anyMatch(
+                                line ->
+                                        line.startsWith("B " + use.group(1))
+                                                && line.contains("-> E ERROR"));
     }
 
     private static String withoutIntendedDifferences(String answers) {
@@ -249,6 +263,14 @@ final class ProtocolComparisonIT {
                         List.of(parse("", "SET lock_timeout = 'soon'"), SYNC),
                         "DDL in a transaction block gets a warning",
                         List.of(query("BEGIN; CREATE SEQUENCE IF NOT EXISTS s")),
+                        "A Bind that fails leaves no portal",
+                        List.of(
+                                query("BEGIN"),
+                                parse("", "SELECT $1::int8"),
+                                bind("x", "", "?"),
+                                SYNC,
+                                execute("x", 0),
+                                SYNC),
                         "stays UTF8",
                         List.of(query("SET client_encoding = 'LATIN1'")),
                         "drawn at the first Execute",
