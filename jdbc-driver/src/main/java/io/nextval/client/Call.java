@@ -7,6 +7,7 @@ import io.nextval.client.connection.Peer;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,10 @@ import java.io.IOException;
  * requests. A node that answers pings but not the request is waited for: it may have no quorum. A
  * call that ends sooner than that looks after the ping too, or sends one, so that a silent node is
  * left even if no call is patient.
+ *
+ * <p>A request for any node moves to another node after the answer timeout, and that timeout
+ * doubles each time, so that a slow query completes. If a node redirects such a request to a
+ * group's leader, the call follows that group from then on.
  */
 final class Call {
     /** Nodes that disagree for longer may send a request round in circles. */
@@ -37,11 +42,13 @@ final class Call {
     /** Attempts after which the topology is asked for, though there is somebody to ask. */
     private static final int ASKED_FIRST = 3;
 
+    private static final int DOUBLINGS_MAX = 10;
+
     private final Cluster cluster;
-    private final @Nullable GroupRoute group;
     private final Frame request;
     private final @Nullable Round round;
     private final Backoff backoff = new Backoff();
+    private @Nullable GroupRoute group;
     private @Nullable Exchange exchange;
     private @Nullable Node node;
     private @Nullable Node unreachable;
@@ -49,6 +56,7 @@ final class Call {
     private @Nullable Peer answeredBy;
     private int attempts;
     private int hops;
+    private int abandoned;
     private boolean uncertain;
     private String reason = "";
 
@@ -164,7 +172,12 @@ final class Call {
         if (unreachable != null) {
             return unreachable;
         }
-        return reason.isEmpty() && node != null ? node + " has not replied" : reason;
+        boolean waiting = reason.isEmpty() || (exchange != null && isOverdue(exchange));
+        return waiting && node != null ? node + " has not replied" : reason;
+    }
+
+    private boolean isOverdue(Exchange sent) {
+        return System.nanoTime() - sent.sentNanos >= cluster.answerTimeoutNanos() / 2;
     }
 
     /** The last failure that asked for a retry, if that is why there is no answer. */
@@ -260,6 +273,9 @@ final class Call {
             refusal = null;
             reason = node + ": redirected, " + redirect.reason() + " " + redirect.leaderNodeId();
             Node at = node;
+            if (group == null && redirect.reason() == RedirectReason.NOT_LEADER) {
+                group = cluster.group(redirect.group());
+            }
             if (group != null && at != null) {
                 cluster.redirected(group, at, redirect, deadline);
                 Node leader = group.leader();
@@ -279,7 +295,7 @@ final class Call {
         if (closeIfSilent(sent, now)) {
             return;
         }
-        boolean elsewhere = now - sent.sentNanos >= timeout;
+        boolean elsewhere = now - sent.sentNanos >= timeout << Math.min(abandoned, DOUBLINGS_MAX);
         if (group != null) {
             sent.link.leave(sent);
             cluster.discovery().refresh(at, deadline);
@@ -288,6 +304,7 @@ final class Call {
             elsewhere = leader != null && leader != at;
         }
         if (elsewhere && sent.link.abandon(sent)) {
+            abandoned++;
             uncertain = true;
             reason = at + " has not replied";
             exchange = null;

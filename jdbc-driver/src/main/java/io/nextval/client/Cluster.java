@@ -387,7 +387,7 @@ final class Cluster {
         return List.copyOf(found);
     }
 
-    private GroupRoute group(int number) {
+    GroupRoute group(int number) {
         return groups.computeIfAbsent(number, key -> new GroupRoute(this, key));
     }
 }

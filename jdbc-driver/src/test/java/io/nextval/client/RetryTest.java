@@ -11,6 +11,7 @@ import io.nextval.client.ScriptedNode.Raw;
 import io.nextval.client.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
@@ -175,6 +176,42 @@ class RetryTest {
         stuck[0] = false;
         cluster.leader(1);
         assertThat(value.get(15, TimeUnit.SECONDS)).isEqualTo(2);
+    }
+
+    @Test
+    void sendsARedirectedQueryToTheLeaderAndWaitsThere() throws Exception {
+        PreparedProgram query = query();
+        cluster.leader(2);
+        Frame redirect = new Redirect(RedirectReason.NOT_LEADER, 1, cluster.node(2).id());
+        for (int i = 0; i < 2; i++) {
+            cluster.node(i).script(r -> r instanceof Execute ? new Say(redirect) : new Obey());
+        }
+        cluster.node(2).script(r -> r instanceof Execute ? new Ignore() : new Obey());
+        assertThatThrownBy(() -> client.execute(query, List.of("a"), Deadline.after(MILLIS_1500)))
+                .hasMessageContaining("has not replied");
+        assertThat(cluster.node(1).requests(Execute.class)).isEmpty();
+        assertThat(cluster.node(2).requests(Execute.class)).hasSize(1);
+    }
+
+    /** With a constant timeout of 400 ms, a query that takes longer would never complete. */
+    @Test
+    void waitsLongerForAQueryOnEachNodeThatItTries() throws Exception {
+        PreparedProgram query = query();
+        for (int i = 0; i < 3; i++) {
+            cluster.node(i).script(r -> r instanceof Execute ? new Ignore() : new Obey());
+        }
+        assertThatThrownBy(
+                        () -> client.execute(query, List.of("a"), Deadline.after(2_700_000_000L)))
+                .isInstanceOf(ClientException.class);
+        int attempts = 0;
+        for (int i = 0; i < 3; i++) {
+            attempts += cluster.node(i).requests(Execute.class).size();
+        }
+        assertThat(attempts).as("at 0, 400 and 1,200 ms").isBetween(2, 3);
+    }
+
+    private PreparedProgram query() throws ClientException {
+        return client.compile("public", "list ?", List.of(), Deadline.after(SECONDS_20));
     }
 
     @Test
