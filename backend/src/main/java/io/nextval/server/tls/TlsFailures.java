@@ -21,8 +21,15 @@ public final class TlsFailures {
     private static final List<String> OF_CERTIFICATES =
             List.of("bad_certificate", "certificate_unknown", "unknown_ca", "certificate_expired");
 
-    /** What the JDK makes of the goodbye of a side that has no keys yet: an alert has two bytes. */
-    private static final String PLAIN_ALERT = "AEAD cipher fragment (2)";
+    /**
+     * A side that closes during the handshake sends an unencrypted alert. These are the errors that
+     * JDK 17 and JDK 25 raise when they receive it, and the alert that JDK 25 sends back.
+     */
+    private static final List<String> ABORTED_HANDSHAKE =
+            List.of(
+                    "AEAD cipher fragment (2)",
+                    "Unexpected plaintext alert received: Level: warning",
+                    ALERT + "unexpected_message");
 
     private TlsFailures() {}
 
@@ -41,7 +48,7 @@ public final class TlsFailures {
         return (root instanceof IOException && !(root instanceof SSLException))
                 || root instanceof SslHandshakeTimeoutException
                 || root instanceof SslClosedEngineException
-                || message.contains(PLAIN_ALERT)
+                || isAborted(message)
                 || message.contains("close_notify")
                 || message.contains("user_canceled");
     }
@@ -75,7 +82,7 @@ public final class TlsFailures {
             }
         }
         String message = String.valueOf(root.getMessage());
-        if (root instanceof ClosedChannelException || message.contains(PLAIN_ALERT)) {
+        if (root instanceof ClosedChannelException || isAborted(message)) {
             return "the connection ended during the handshake";
         }
         if (message.contains("Empty client certificate chain")) {
@@ -86,6 +93,10 @@ public final class TlsFailures {
             return "it refused: " + meaning(message.substring(alert + ALERT.length()));
         }
         return message;
+    }
+
+    private static boolean isAborted(String message) {
+        return ABORTED_HANDSHAKE.stream().anyMatch(message::contains);
     }
 
     private static String meaning(String alert) {

@@ -77,7 +77,7 @@ final class OperatedMachine implements AutoCloseable {
     /** Runs commands of the page; returns what they print, and fails if one of them does. */
     String run(String commands) throws IOException, InterruptedException {
         assertThat(succeeds(commands))
-                .as("%s\non db%s printed\n%s", commands, number, output())
+                .as("%s\non db%s printed\n%s", commands, number, report())
                 .isTrue();
         return output();
     }
