@@ -199,7 +199,7 @@ final class FolderAge implements Inquiry.Peers, AutoCloseable {
     public boolean takes(String peer, HostPort at, String answer) {
         RaftNode opened = Objects.requireNonNull(raft);
         if (answer.equals(REMOVED)) {
-            stop(Members.removal(identity.id()));
+            stop(RemovalCheck.removal(identity.id()));
             return false;
         }
         for (String line : answer.lines().toList()) {

@@ -6,7 +6,6 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.raft.GroupMember;
 import io.nextval.server.raft.GroupPeers;
-import io.nextval.server.raft.PeerClient;
 import io.nextval.server.raft.PeerIds;
 import io.nextval.server.raft.RaftNode;
 import io.nextval.server.state.GroupState;
@@ -362,35 +361,8 @@ final class Members implements AutoCloseable {
             return;
         }
         askNotBefore = System.nanoTime() + ASK_NANOS;
-        if (removed(raft, identity)) {
-            fatal.accept(removal(identity.id()));
-        }
-    }
-
-    /** Why a node that was removed ends. */
-    static StartupException removal(String id) {
-        return new StartupException(
-                StartupException.EXIT_OK, "node " + id + " was removed from the cluster");
-    }
-
-    /** True if another node says that this one was removed. */
-    static boolean removed(RaftNode raft, NodeIdentity identity) {
-        try (PeerClient client = raft.peerClient()) {
-            for (String peer : identity.peers().keySet()) {
-                if (!peer.equals(identity.peerId()) && says(client, peer, identity)) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean says(PeerClient client, String peer, NodeIdentity identity) {
-        try {
-            return client.question(peer, NodeAnswers.removed(identity)).equals(NodeAnswers.YES);
-        } catch (IOException e) {
-            LOG.debug("{} does not say whether this node was removed", peer, e);
-            return false;
+        if (RemovalCheck.removed(raft, identity)) {
+            fatal.accept(RemovalCheck.removal(identity.id()));
         }
     }
 

@@ -183,7 +183,7 @@ public final class NodeGroups implements AutoCloseable {
                         successors,
                         record,
                         config.zone(),
-                        () -> Members.removed(opened, belongs),
+                        () -> RemovalCheck.removed(opened, belongs),
                         !config.embedded(),
                         fatal);
         Tasks running = new Tasks(opened.members());

@@ -118,7 +118,7 @@ final class Steward implements AutoCloseable {
         try {
             int failed = raft.failedGroup();
             if (failed >= 0 && removed.getAsBoolean()) {
-                fatal.accept(Members.removal(id));
+                fatal.accept(RemovalCheck.removal(id));
                 return;
             } else if (failed >= 0) {
                 fatal.accept(
