@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.nextval</groupId>
   <artifactId>nextval-parent</artifactId>
-  <version>0.1.0</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Nextval</name>
   <description>A distributed sequencer: numbers that are unique, strictly ordered and durable, over JDBC.</description>
@@ -21,11 +21,17 @@
     <module>sql/parser</module>
     <module>sql</module>
     <module>jdbc-driver</module>
+    <module>backend/testkit</module>
+    <module>backend/state-machine</module>
+    <module>backend/server</module>
+    <module>backend/cli</module>
     <module>backend</module>
     <module>jdbc-driver/testcontainers</module>
   </modules>
 
   <properties>
+    <!-- The version of Nextval: of every artifact, the driver, the server and its metrics. -->
+    <revision>0.2.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -44,6 +50,7 @@
     <logback.version>1.6.6</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <fastcsv.version>4.4.0</fastcsv.version>
+    <re2j.version>1.8</re2j.version>
     <scram.version>3.2</scram.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jline.version>3.30.16</jline.version>
@@ -149,6 +156,38 @@
         <groupId>io.nextval</groupId>
         <artifactId>nextval-server</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nextval</groupId>
+        <artifactId>nextval-state-machine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nextval</groupId>
+        <artifactId>nextval-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nextval</groupId>
+        <artifactId>nextval-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nextval</groupId>
+        <artifactId>nextval-distribution</artifactId>
+        <version>${project.version}</version>
+        <type>pom</type>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>
@@ -377,6 +416,10 @@
         <artifactId>maven-enforcer-plugin</artifactId>
       </plugin>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
       </plugin>
@@ -537,6 +580,46 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- The pom that is installed or published: with the version in place of ${revision}. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+          <configuration>
+            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            <updatePomFile>true</updatePomFile>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <flattenedPomFilename>published-pom.xml</flattenedPomFilename>
+          </configuration>
+          <executions>
+            <execution>
+              <id>flatten</id>
+              <phase>process-resources</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- Compiles the version into the classes of src/main/java-templates. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>templating-maven-plugin</artifactId>
+          <version>3.0.0</version>
+          <executions>
+            <execution>
+              <id>version</id>
+              <goals>
+                <goal>filter-sources</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
           <version>3.5.0</version>
@@ -652,11 +735,11 @@
         </pluginManagement>
       </build>
       <modules>
-        <module>backend/import-tests</module>
-        <module>jdbc-driver/compatibility</module>
-        <module>jdbc-driver/integrations</module>
-        <module>jdbc-driver/routing</module>
-        <module>jdbc-driver/spring/boot-4.0</module>
+        <module>backend/interop-tests</module>
+        <module>jdbc-driver/tests/compatibility</module>
+        <module>jdbc-driver/tests/frameworks</module>
+        <module>jdbc-driver/tests/wrapping-driver</module>
+        <module>jdbc-driver/tests/spring/boot-4.0</module>
         <module>examples/quickstart</module>
         <module>examples/harness</module>
         <module>examples/invoices</module>
@@ -672,8 +755,8 @@
         <unit-test.compiler>-XX:+TieredCompilation</unit-test.compiler>
       </properties>
       <modules>
-        <module>jdbc-driver/hibernate</module>
-        <module>jdbc-driver/spring/boot-3.5</module>
+        <module>jdbc-driver/tests/hibernate</module>
+        <module>jdbc-driver/tests/spring/boot-3.5</module>
         <module>examples/spring-boot</module>
         <module>examples/shards</module>
         <module>examples/column-default</module>

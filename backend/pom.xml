@@ -5,126 +5,19 @@
   <parent>
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
-  <artifactId>nextval-server</artifactId>
-  <name>Nextval server</name>
+  <artifactId>nextval-distribution</artifactId>
+  <name>Nextval distribution</name>
+  <description>The archive that operators install, and the tests that run whole nodes and clusters.</description>
+  <properties>
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.nextval</groupId>
-      <artifactId>nextval-sql</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.nextval</groupId>
-      <artifactId>nextval-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <!-- In the distribution; who embeds a node has a log of his own. -->
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.ongres.scram</groupId>
-      <artifactId>scram-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-terminal</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jline</groupId>
-      <artifactId>jline-reader</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <!-- Calcite's planner loads these, though no query uses them. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.jayway.jsonpath</groupId>
-      <artifactId>json-path</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.codehaus.janino</groupId>
-      <artifactId>commons-compiler</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.jooq</groupId>
-      <artifactId>joou-java-6</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.locationtech.jts</groupId>
-      <artifactId>jts-core</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <!-- For `nextval import`: in the distribution, and no dependency of who embeds a node. -->
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
-      <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <!-- annotations for a checker, which nothing reads at run time -->
-          <groupId>org.checkerframework</groupId>
-          <artifactId>checker-qual</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>nextval-cli</artifactId>
     </dependency>
     <!-- Enum constants in the annotations of Calcite's classes: javac warns if it cannot see them. -->
     <dependency>
@@ -149,6 +42,11 @@
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -206,28 +104,11 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>false</filtering>
-        <excludes>
-          <exclude>**/version.properties</exclude>
-        </excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>**/version.properties</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
-        <!-- What the tests of the driver and of the server share. -->
+        <!-- Fixtures that the tests of several modules share. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
         <executions>
           <execution>
             <id>test-helpers</id>
@@ -237,7 +118,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>../jdbc-driver/src/test-helpers/java</source>
+                <source>state-machine/src/test-helpers/java</source>
               </sources>
             </configuration>
           </execution>
@@ -254,36 +135,19 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The class path is the list of jars in the manifest: exact, and in a fixed order. -->
+        <!-- For backend/interop-tests: fixtures that run nodes inside the test's JVM. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifest>
-              <mainClass>io.nextval.server.Main</mainClass>
-              <addClasspath>true</addClasspath>
-            </manifest>
-          </archive>
-        </configuration>
         <executions>
           <execution>
-            <!-- For other modules: golden files with their runner, clusters of processes, a node. -->
-            <id>golden-tests</id>
+            <id>fixtures</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
-              <archive>
-                <manifest>
-                  <mainClass combine.self="override" />
-                  <addClasspath>false</addClasspath>
-                </manifest>
-              </archive>
               <includes>
-                <include>io/nextval/server/golden/**</include>
-                <include>io/nextval/server/harness/**</include>
-                <include>io/nextval/server/postgres/PostgresNode.class</include>
-                <include>logback-test.xml</include>
+                <include>io/nextval/server/fixtures/**</include>
+                <include>io/nextval/server/endpoint/postgres/PostgresNode.class</include>
               </includes>
             </configuration>
           </execution>
@@ -301,7 +165,7 @@
             </goals>
             <configuration>
               <descriptors>
-                <descriptor>src/main/assembly/folder.xml</descriptor>
+                <descriptor>src/main/assembly/directory.xml</descriptor>
                 <descriptor>src/main/assembly/archive.xml</descriptor>
               </descriptors>
               <finalName>nextval-${project.version}</finalName>

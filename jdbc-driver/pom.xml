@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>nextval-jdbc</artifactId>
@@ -111,10 +111,13 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>templating-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <!-- What the tests of the driver and of the server share. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
         <executions>
           <execution>
             <id>test-helpers</id>
@@ -213,7 +216,8 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <useDependencyReducedPomInJar>true</useDependencyReducedPomInJar>
+              <!-- The libraries are optional, so users of the jar do not get them. -->
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <relocations>
                 <relocation>
                   <pattern>com.ongres</pattern>

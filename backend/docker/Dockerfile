@@ -1,7 +1,7 @@
 # A Nextval node, from the distribution that the build has packed:
 #
 #   backend/bin/nextval version                       # builds it, if it is missing or outdated
-#   docker build -f backend/docker/Dockerfile -t nextval/nextval:0.1.0 backend
+#   docker build -f backend/docker/Dockerfile -t nextval/nextval:0.2.0 backend
 #
 # BASE_IMAGE is any image with a JRE, 17 or newer, and a shell.
 ARG BASE_IMAGE=eclipse-temurin:25-jre

@@ -87,7 +87,7 @@ spec:
                 matchLabels: *labels
       containers:
         - name: nextval
-          image: nextval/nextval:0.1.0
+          image: nextval/nextval:0.2.0
           env:
             - name: NAMESPACE
               valueFrom:
@@ -107,7 +107,7 @@ spec:
               value: "nextval-0=nextval-0.$(NODES):7651,\
                 nextval-1=nextval-1.$(NODES):7651,\
                 nextval-2=nextval-2.$(NODES):7651"
-            # A folder of the node's own: the root of the volume belongs to others too.
+            # A directory of the node's own: the root of the volume belongs to others too.
             - name: NEXTVAL_DATA
               value: /var/lib/nextval/data
             - name: NEXTVAL_SUPERUSER_PASSWORD_FILE

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>nextval-example-harness</artifactId>
@@ -20,11 +20,14 @@
       <artifactId>nextval-server</artifactId>
     </dependency>
     <dependency>
-      <!-- Clusters of server processes. -->
       <groupId>io.nextval</groupId>
-      <artifactId>nextval-server</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
+      <artifactId>nextval-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <!-- Orders the build: the tests start servers from the distribution. -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-distribution</artifactId>
+      <type>pom</type>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

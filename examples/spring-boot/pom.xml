@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.nextval</groupId>
     <artifactId>nextval-parent</artifactId>
-    <version>0.1.0</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>nextval-example-spring-boot</artifactId>
@@ -68,11 +68,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Clusters of server processes for tests. -->
       <groupId>io.nextval</groupId>
-      <artifactId>nextval-server</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
+      <artifactId>nextval-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Orders the build: the tests start servers from the distribution. -->
+      <groupId>io.nextval</groupId>
+      <artifactId>nextval-distribution</artifactId>
+      <type>pom</type>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,7 +16,7 @@
   </fileSets>
   <files>
     <file>
-      <source>src/main/resources/io/nextval/server/cli/logback.xml</source>
+      <source>cli/src/main/resources/io/nextval/server/cli/logback.xml</source>
       <outputDirectory>conf</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -35,7 +35,7 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
-      <useProjectArtifact>true</useProjectArtifact>
+      <useProjectArtifact>false</useProjectArtifact>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </dependencySet>

@@ -1,7 +1,7 @@
 # Alerts for Nextval clusters. Copy this file to the machine of Prometheus and name it under
 # rule_files. Each cluster is one job, with "nextval" in its name.
 #
-# severity: critical = numbers can not be had, or soon not; warning = look at it today.
+# severity: critical = numbers cannot be had, or soon not; warning = look at it today.
 # A restart of one node after the other, an election and an idle cluster raise none of them.
 groups:
   - name: nextval
@@ -27,7 +27,7 @@ groups:
           summary: Group {{ $labels.group }} of {{ $labels.job }} has no leader
           description: >-
             Nobody gets numbers of its sequences. Most often half of the nodes or more are down, or
-            can not reach each other's Raft port (7651). `nextval status` says which. If a majority
+            cannot reach each other's Raft port (7651). `nextval status` says which. If a majority
             is lost for good, see docs/recovery.md.
 
       # Long enough for a machine that starts anew.
@@ -41,7 +41,7 @@ groups:
           description: >-
             The others go on, with fewer to spare. Start it; `journalctl -u nextval` says why it has
             ended. If its disk is lost, see "Replace a lost disk" in docs/operating.md. If it runs,
-            Prometheus can not reach its HTTP port; its page of targets says why.
+            Prometheus cannot reach its HTTP port; its page of targets says why.
 
       # The node answers Prometheus: one that does not is the alert above.
       - alert: NextvalMemberCutOff
@@ -144,7 +144,7 @@ groups:
           summary: The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left
           description: >-
             The node ends when nothing is left, and no more numbers are to be had when a majority has
-            ended. Make room now: `du -x` says what takes it. Delete nothing in the node's data folder.
+            ended. Make room now: `du -x` says what takes it. Delete nothing in the node's data directory.
 
       - alert: NextvalMemoryFilling
         expr: max by (job, limit) (nextval_memory_used_ratio) >= 0.8
@@ -173,7 +173,7 @@ groups:
           summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
           description: >-
             Put a new one in place of the files of tls_cert and tls_key: the node takes it without a
-            restart. If there is a new one already, the node's log says why it can not be used.
+            restart. If there is a new one already, the node's log says why it cannot be used.
 
       - alert: NextvalCertificateExpires
         expr: nextval_certificate_expiry_timestamp_seconds - time() < 86400

@@ -15,11 +15,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Holds the direction of every arrow between modules and packages, and what code may not use. */
 @Timeout(120)
@@ -30,109 +31,40 @@ final class ArchitectureTest {
         "io.nextval.jdbc..", "io.nextval.wire..", "io.nextval.client.."
     };
 
-    /** What each package of the server may use of the others: a request goes from left to right. */
-    private static final Map<String, Set<String>> ARROWS =
-            Map.ofEntries(
-                    Map.entry("command", Set.of()),
-                    Map.entry("config", Set.of()),
-                    Map.entry("state", Set.of("command")),
-                    Map.entry("tls", Set.of("config")),
-                    Map.entry("net", Set.of()),
-                    Map.entry("session", Set.of("config")),
-                    Map.entry("transport", Set.of("config", "net", "tls")),
-                    Map.entry(
-                            "raft",
-                            Set.of("command", "config", "observe", "state", "tls", "transport")),
-                    Map.entry(
-                            "cluster",
-                            Set.of("command", "config", "raft", "state", "tls", "transport")),
-                    Map.entry(
-                            "figures",
-                            Set.of(
-                                    "cluster", "command", "config", "observe", "raft", "state",
-                                    "tls")),
-                    Map.entry(
-                            "catalog",
-                            Set.of(
-                                    "cluster", "command", "config", "figures", "observe", "raft",
-                                    "state")),
-                    Map.entry("frontend", Set.of("config", "net", "observe", "session", "tls")),
-                    Map.entry(
-                            "execute",
-                            Set.of(
-                                    "catalog",
-                                    "cluster",
-                                    "command",
-                                    "config",
-                                    "figures",
-                                    "frontend",
-                                    "observe",
-                                    "raft",
-                                    "session",
-                                    "state")),
-                    Map.entry("gateway", Set.of("config", "session", "tls")),
-                    Map.entry(
-                            "postgres",
-                            Set.of(
-                                    "config",
-                                    "frontend",
-                                    "gateway",
-                                    "net",
-                                    "observe",
-                                    "session",
-                                    "tls")),
-                    Map.entry("observe", Set.of("config", "net")),
-                    Map.entry(
-                            "http",
-                            Set.of(
-                                    "config",
-                                    "frontend",
-                                    "gateway",
-                                    "net",
-                                    "observe",
-                                    "session",
-                                    "tls")),
-                    Map.entry("api", Set.of("config", "gateway", "http")),
-                    Map.entry(
-                            "page",
-                            Set.of(
-                                    "catalog", "cluster", "command", "config", "figures", "http",
-                                    "observe", "raft", "session", "state")),
-                    Map.entry(
-                            "metrics",
-                            Set.of(
-                                    "catalog", "cluster", "command", "config", "http", "observe",
-                                    "raft", "session", "state")),
-                    Map.entry(
-                            "node",
-                            Set.of(
-                                    "api",
-                                    "cluster",
-                                    "command",
-                                    "config",
-                                    "execute",
-                                    "figures",
-                                    "frontend",
-                                    "gateway",
-                                    "http",
-                                    "metrics",
-                                    "observe",
-                                    "page",
-                                    "postgres",
-                                    "raft",
-                                    "session",
-                                    "state",
-                                    "tls")),
-                    Map.entry("embedded", Set.of("config", "node")),
-                    Map.entry(
-                            "cli",
-                            Set.of(
-                                    "catalog", "cluster", "command", "config", "figures", "node",
-                                    "observe", "raft", "state")));
+    /** The server's components in layers, lowest first. Each may use only those before it. */
+    private static final List<String> LAYERS =
+            List.of(
+                    "command",
+                    "state",
+                    "text",
+                    "threads",
+                    "config",
+                    "security.auth",
+                    "security.tls",
+                    "monitoring.instruments",
+                    "consensus.transport",
+                    "consensus.election",
+                    "consensus.replication",
+                    "consensus.raft",
+                    "cluster",
+                    "monitoring.clusterstatus",
+                    "query",
+                    "endpoint.listener",
+                    "endpoint.binary",
+                    "execution",
+                    "endpoint.gateway",
+                    "endpoint.postgres",
+                    "endpoint.http",
+                    "monitoring.metrics",
+                    "monitoring.page",
+                    "node",
+                    "embedded",
+                    "cli");
 
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
+                    .withImportOption(location -> !location.contains("testkit"))
                     .importPackages("io.nextval");
 
     @Test
@@ -158,38 +90,46 @@ final class ArchitectureTest {
     }
 
     @Test
-    void packagesOfTheServerUseOnlyThoseFurtherOnTheWay() {
-        Set<String> found = new TreeSet<>();
+    void componentsUseOnlyLowerLayers() {
         for (JavaClass type : CLASSES) {
             if (type.getPackageName().startsWith(SERVER)) {
-                found.add(topLevel(type.getPackageName()));
+                assertThat(LAYERS)
+                        .as("the layer of %s", type.getName())
+                        .anyMatch(layer -> type.getName().startsWith(SERVER + layer + "."));
             }
         }
-        assertThat(ARROWS.keySet()).as("packages with a rule").containsAll(found);
-        for (String from : found) {
-            for (String to : found) {
-                if (!from.equals(to) && !ARROWS.getOrDefault(from, Set.of()).contains(to)) {
-                    noClasses()
-                            .that()
-                            .resideInAPackage(SERVER + from + "..")
-                            .should()
-                            .dependOnClassesThat()
-                            .resideInAPackage(SERVER + to + "..")
-                            .check(CLASSES);
-                }
-            }
+        for (int i = 0; i < LAYERS.size() - 1; i++) {
+            noClasses()
+                    .that()
+                    .resideInAPackage(SERVER + LAYERS.get(i) + "..")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packages(LAYERS.subList(i + 1, LAYERS.size())))
+                    .check(CLASSES);
         }
     }
 
     @Test
-    void packagesOfTheServerHaveNoCycles() {
-        slices().matching(SERVER + "(*)..").should().beFreeOfCycles().check(CLASSES);
-        slices().matching(SERVER + "catalog.(*)..").should().beFreeOfCycles().check(CLASSES);
+    void endpointsDoNotBypassExecution() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + "endpoint..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(
+                        packages(List.of("state", "consensus", "cluster", "query", "execution")))
+                .check(CLASSES);
     }
 
-    /** What is public in the rooms of the state is so for each other. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster", "execution", "query"})
+    void subPackagesHaveNoCycles(String component) {
+        slices().matching(SERVER + component + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
+    /** The tables of the state are public only for each other. */
     @Test
-    void onlyTheStateUsesItsRooms() {
+    void onlyTheStateUsesItsTables() {
         noClasses()
                 .that()
                 .resideInAPackage("io.nextval.server..")
@@ -197,7 +137,16 @@ final class ArchitectureTest {
                 .resideOutsideOfPackage(SERVER + "state..")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage(SERVER + "state.*..")
+                .resideInAnyPackage(
+                        packages(
+                                List.of(
+                                        "state.access",
+                                        "state.accounts",
+                                        "state.catalog",
+                                        "state.clients",
+                                        "state.collection",
+                                        "state.keys",
+                                        "state.sequences")))
                 .check(CLASSES);
     }
 
@@ -246,31 +195,26 @@ final class ArchitectureTest {
     void librariesStayInThePackageThatIsThereForThem() {
         Map<String, List<String>> homes =
                 Map.ofEntries(
-                        Map.entry("org.apache.ratis..", List.of("raft", "transport")),
+                        Map.entry("org.apache.ratis..", List.of("consensus")),
                         Map.entry(
                                 "io.netty.channel..",
-                                List.of("frontend", "http", "net", "postgres", "tls", "transport")),
-                        Map.entry(
-                                "io.netty.bootstrap..",
-                                List.of("frontend", "http", "postgres", "transport")),
-                        Map.entry("com.ongres..", List.of("session")),
+                                List.of("consensus", "endpoint", "security.tls", "threads")),
+                        Map.entry("io.netty.bootstrap..", List.of("consensus", "endpoint")),
+                        Map.entry("com.ongres..", List.of("security.auth")),
                         Map.entry("picocli..", List.of("cli")),
                         Map.entry("de.siegmar..", List.of("cli")),
                         Map.entry("org.jline..", List.of("cli")),
                         Map.entry("org.HdrHistogram..", List.of("cli")),
-                        Map.entry("io.prometheus..", List.of("metrics")),
-                        Map.entry("org.apache.calcite..", List.of("catalog")),
-                        Map.entry("com.google.common..", List.of("catalog")));
+                        Map.entry("io.prometheus..", List.of("monitoring.metrics")),
+                        Map.entry("org.apache.calcite..", List.of("query")),
+                        Map.entry("com.google.common..", List.of("query")));
         homes.forEach(
                 (library, packages) ->
                         noClasses()
                                 .that()
                                 .resideInAPackage("io.nextval.server..")
                                 .and()
-                                .resideOutsideOfPackages(
-                                        packages.stream()
-                                                .map(name -> SERVER + name + "..")
-                                                .toArray(String[]::new))
+                                .resideOutsideOfPackages(packages(packages))
                                 .should()
                                 .dependOnClassesThat()
                                 .resideInAPackage(library)
@@ -317,14 +261,19 @@ final class ArchitectureTest {
     void testsDoNotSleep() {
         JavaClasses tests =
                 new ClassFileImporter()
-                        .withImportOption(new ImportOption.OnlyIncludeTests())
-                        .importPackages("io.nextval");
+                        .importPaths(
+                                Stream.of(".", "state-machine", "server", "cli", "testkit")
+                                        .map(module -> Path.of(module, "target", "test-classes"))
+                                        .filter(Files::exists)
+                                        .toList());
         noClasses().should().callMethod(Thread.class, "sleep", long.class).check(tests);
+        noClasses()
+                .should()
+                .callMethod(Thread.class, "sleep", long.class)
+                .check(new ClassFileImporter().importPackages("io.nextval.testkit"));
     }
 
-    private static String topLevel(String packageName) {
-        String name = packageName.substring(SERVER.length());
-        int dot = name.indexOf('.');
-        return dot < 0 ? name : name.substring(0, dot);
+    private static String[] packages(List<String> components) {
+        return components.stream().map(name -> SERVER + name + "..").toArray(String[]::new);
     }
 }

@@ -135,7 +135,7 @@ final class Call {
 
     /**
      * Ends the call without an answer; one that came at the last moment is returned, unless it only
-     * says where else to ask. Who can not take the request back waits for the thread that is just
+     * says where else to ask. Who cannot take the request back waits for the thread that is just
      * ending it, or is just starting it: that one was offered, and is in the link's table in a
      * moment.
      */

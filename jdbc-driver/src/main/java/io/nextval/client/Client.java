@@ -130,7 +130,7 @@ public final class Client {
     }
 
     /**
-     * Executes CREATE SEQUENCE statements one after the other, each once, until one can not be done
+     * Executes CREATE SEQUENCE statements one after the other, each once, until one cannot be done
      * without an error or a notice; how many were. That is none if the cluster has older nodes.
      *
      * @throws ClientException 08007 if any number of them may have been executed
@@ -273,7 +273,7 @@ public final class Client {
             throw new ClientException(
                     "08001",
                     Retry.SAFE,
-                    "can not connect to any node: " + (reasons == null ? e.getMessage() : reasons),
+                    "cannot connect to any node: " + (reasons == null ? e.getMessage() : reasons),
                     e);
         }
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * What a client knows about which cluster it talks to. The id alone proves nothing: a server can
- * claim any, and who starts a cluster from copied folders has two with the same. Numbers of the one
- * must never be handed out for the other.
+ * claim any, and who starts a cluster from copied directories has two with the same. Numbers of the
+ * one must never be handed out for the other.
  *
  * @param id what the nodes say
  * @param assurance what the client asks for

@@ -68,7 +68,7 @@ final class Discovery {
             throw new ClientException(
                     mismatch ? "08P01" : "08001",
                     Retry.SAFE,
-                    "can not connect to any node: " + e.getMessage(),
+                    "cannot connect to any node: " + e.getMessage(),
                     e);
         } finally {
             races.remove(race);

@@ -9,8 +9,8 @@ public interface EmbeddedNodes {
      * Starts a node.
      *
      * @param kind {@code mem} for one without files, {@code embedded} for one that keeps its state
-     *     in a folder
-     * @param nameOrDir the name or the folder
+     *     in a directory
+     * @param nameOrDir the name or the directory
      * @throws ClientException with a SQLSTATE of class 08 or 58 and the reason
      */
     Handle open(String kind, String nameOrDir) throws ClientException;

@@ -39,7 +39,7 @@ final class SharedClient {
         long arrived = System.nanoTime();
         if (!Locks.tryLock(opening, deadlineNanos)) {
             throw new ClientException(
-                    "08001", Retry.SAFE, "can not connect to any node: no answer in time");
+                    "08001", Retry.SAFE, "cannot connect to any node: no answer in time");
         }
         try {
             ClientException shared = failure;
@@ -106,7 +106,7 @@ final class SharedClient {
             throw new ClientException(
                     "08001",
                     Retry.NEVER,
-                    "can not start the embedded node "
+                    "cannot start the embedded node "
                             + embedded.nameOrDir()
                             + ": "
                             + e.getMessage(),

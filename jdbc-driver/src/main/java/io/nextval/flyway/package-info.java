@@ -5,7 +5,7 @@
  * database, behind a plain one a cluster without tables, whose driver names the wrapping URL.
  *
  * <p>What is dangerous: Flyway makes everything that is in service files of that name, whatever
- * database is migrated, and fails if one of them can not be loaded. The class must load with each
+ * database is migrated, and fails if one of them cannot be loaded. The class must load with each
  * version of Flyway that has such files, from 8.1 on. So it has nothing but what every database
  * type must have, which is the same in all of them, and no constructor or field with a type of
  * Flyway's. Nothing else in the driver uses this package, so that it works without Flyway.

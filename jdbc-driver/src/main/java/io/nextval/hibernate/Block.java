@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * The values of one sequence that are taken and not yet given, for one tenant. Any thread.
  *
- * <p>The lock is held while more are drawn, since all who come meanwhile need them. It can not
- * close a circle: drawing needs a connection to the cluster, and nobody who waits here has one.
+ * <p>The lock is held while more are drawn, since all who come meanwhile need them. It cannot close
+ * a circle: drawing needs a connection to the cluster, and nobody who waits here has one.
  */
 final class Block {
     private static final String EXHAUSTED = "2200H";

@@ -38,7 +38,7 @@ enum IdType {
             default ->
                     throw new MappingException(
                             where
-                                    + ": @NextvalSequence can not give "
+                                    + ": @NextvalSequence cannot give "
                                     + what
                                     + " of "
                                     + type.getName()

@@ -39,7 +39,7 @@ record MappedAttribute(
                 context.getProperty());
     }
 
-    /** Queries for its greatest value, or the least; none where numbers can not be compared. */
+    /** Queries for its greatest value, or the least; none where numbers cannot be compared. */
     List<String> extremes(boolean greatest, SessionFactoryImplementor factory) {
         if (property == null || type == IdType.STRING) {
             return List.of();

@@ -16,7 +16,7 @@ import org.hibernate.tool.schema.spi.Exporter;
  * they do elsewhere. There are no tables: schema generation leaves them out.
  */
 public final class NextvalDialect extends Dialect {
-    /** For {@code hibernate.dialect}, where it can not be found. */
+    /** For {@code hibernate.dialect}, where it cannot be found. */
     public NextvalDialect() {
         super(DatabaseVersion.make(0, 1));
     }

@@ -25,7 +25,7 @@ import java.util.Properties;
  *
  * <p>Why these interfaces: an {@code INSERT … SELECT} of HQL asks a generator for each row's id
  * only if it has an optimizer that is said to use an increment above 1, and says that the database
- * can not compute ids by itself. The optimizer is asked for nothing else, and never used.
+ * cannot compute ids by itself. The optimizer is asked for nothing else, and never used.
  */
 public final class NextvalSequenceGenerator
         implements AnnotationBasedGenerator<NextvalSequence>,
@@ -52,7 +52,7 @@ public final class NextvalSequenceGenerator
         if (creation.getProperty() == null && Version.getVersionString().startsWith("6.")) {
             throw new MappingException(
                     definition.where()
-                            + ": Hibernate 6 can not generate a part of an id with @IdClass; use"
+                            + ": Hibernate 6 cannot generate a part of an id with @IdClass; use"
                             + " @EmbeddedId, or Hibernate 7");
         }
     }

@@ -11,10 +11,10 @@
  * {@code NextvalCluster}, over a connection of its own.
  *
  * <p>What is dangerous: this is compiled against the oldest of these versions, and only what all of
- * them have may be called; the tests of {@code jdbc-driver/hibernate} run the same jar with each.
- * An id is drawn while the entity's connection is held, so that drawing must never wait for a pool
- * that others drain. Hibernate loads the services of this package in every application that has the
- * driver, also where no entity uses it: they must do nothing there.
+ * them have may be called; the tests of {@code jdbc-driver/tests/hibernate} run the same jar with
+ * each. An id is drawn while the entity's connection is held, so that drawing must never wait for a
+ * pool that others drain. Hibernate loads the services of this package in every application that
+ * has the driver, also where no entity uses it: they must do nothing there.
  */
 @NullMarked
 package io.nextval.hibernate;

@@ -34,7 +34,7 @@ record ConnectionUrl(
     static final String CLUSTER = "jdbc:nextval://";
     private static final String MEMORY = "jdbc:nextval:mem:";
     private static final String EMBEDDED = "jdbc:nextval:embedded:";
-    private static final String HIDDEN = "a URL that can not be read";
+    private static final String HIDDEN = "a URL that cannot be read";
     private static final int URL_CHARS_MAX = 8_192;
 
     /** With the default of connectTimeout this is as long as a server waits for a login. */
@@ -84,7 +84,7 @@ record ConnectionUrl(
 
     /**
      * Whether something that may be a password is where other parts of the URL are, which errors
-     * and getURL show. An embedded node's folder may have any sign.
+     * and getURL show. An embedded node's directory may have any sign.
      */
     private static boolean hasMisplaced(String url, String head) {
         if (!head.startsWith(CLUSTER)) {
@@ -209,7 +209,7 @@ record ConnectionUrl(
             throw Errors.badUrl(
                     kind.equals("mem")
                             ? "a name must follow mem:"
-                            : "a folder must follow embedded:");
+                            : "a directory must follow embedded:");
         }
         return new ConnectionUrl(head, List.of(), new ClientSettings.Embedded(kind, name), values);
     }

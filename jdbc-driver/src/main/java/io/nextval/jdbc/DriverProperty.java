@@ -123,7 +123,7 @@ public enum DriverProperty {
             Kind.CHOICE,
             "prefer,require,disable",
             "Whether a login is bound to its TLS connection: prefer does it if the server can,"
-                    + " require refuses a server that can not.");
+                    + " require refuses a server that cannot.");
 
     static final int LOGIN_SECONDS_MAX = 600;
 

@@ -76,7 +76,7 @@ final class RealDrivers {
                 found.add(driver);
             }
         } catch (SQLException e) {
-            // one that can not read the URL is not its driver
+            // one that cannot read the URL is not its driver
         }
     }
 }

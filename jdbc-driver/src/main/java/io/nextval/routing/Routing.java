@@ -43,7 +43,7 @@ public final class Routing {
      * Connects to the database; to the cluster only when a statement needs it.
      *
      * @param nextval opens connections to the cluster
-     * @throws SQLException 08001 or 22023 for a URL that can not be read, or the database's error
+     * @throws SQLException 08001 or 22023 for a URL that cannot be read, or the database's error
      */
     public static Connection connect(ClusterDriver nextval, String url, @Nullable Properties info)
             throws SQLException {

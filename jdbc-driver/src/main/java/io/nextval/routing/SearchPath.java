@@ -19,7 +19,7 @@ public final class SearchPath {
 
     /**
      * The names of a setting such as {@code app, "My Schema", public}. A single one without quotes
-     * is taken as it is, whatever its letters are. Null if the list can not be read.
+     * is taken as it is, whatever its letters are. Null if the list cannot be read.
      */
     public static @Nullable List<String> of(String setting) {
         if (setting.indexOf(',') < 0 && !setting.stripLeading().startsWith("\"")) {

@@ -8,7 +8,7 @@
  * what no text says. A statement that names no listed sequence reaches the database unchanged.
  *
  * <p>What is dangerous: a call that is overlooked draws from a sequence of the database's own, and
- * two rows get one number. So what can not be understood and may name a listed sequence is refused,
+ * two rows get one number. So what cannot be understood and may name a listed sequence is refused,
  * never passed on. An error of the cluster must not look like one of the database's connection, or
  * a pool throws that away: all of them go through {@link io.nextval.routing.RoutingErrors}. Nothing
  * that is shown or logged may hold the URL, which may hold a password.

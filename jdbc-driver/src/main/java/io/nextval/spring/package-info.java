@@ -7,7 +7,7 @@
  *
  * <p>What is dangerous: Spring Boot calls {@link io.nextval.spring.DriverClassListener} in every
  * application that has the driver, by {@code META-INF/spring.factories}, and does not start if it
- * can not be loaded or throws. Only what Spring Boot 3.5 and all later versions have may be called.
+ * cannot be loaded or throws. Only what Spring Boot 3.5 and all later versions have may be called.
  * Nothing else in the driver uses this package, so that it works without Spring.
  */
 @NullMarked

@@ -8,6 +8,6 @@ public enum RedirectReason {
     MOVED,
     /** The group does not know the registration: register anew, send under a new ticket. */
     EXPIRED,
-    /** This node leads but can not serve yet: try again shortly. */
+    /** This node leads but cannot serve yet: try again shortly. */
     NOT_READY
 }

@@ -1,6 +1,6 @@
 package io.nextval.wire;
 
-/** Bytes that are not a well-formed frame, or a frame that can not be encoded: SQLSTATE 08P01. */
+/** Bytes that are not a well-formed frame, or a frame that cannot be encoded: SQLSTATE 08P01. */
 public final class WireException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import com.sun.management.ThreadMXBean;
 
 import java.lang.management.ManagementFactory;
 
-/** Checks that bytes from outside can not make a reader allocate much more than they are. */
+/** Checks that bytes from outside cannot make a reader allocate much more than they are. */
 public final class Allocation {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 

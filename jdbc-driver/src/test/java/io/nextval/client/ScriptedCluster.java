@@ -87,7 +87,7 @@ public final class ScriptedCluster implements Closeable {
         }
     }
 
-    /** Another cluster that was started from copied folders, or so it seems. */
+    /** Another cluster that was started from copied directories, or so it seems. */
     ScriptedCluster copy() {
         return new ScriptedCluster(nodes.size(), clusterId);
     }

@@ -47,7 +47,7 @@ final class ScriptedLogin {
         password = other;
     }
 
-    /** Lets everybody in, but can not prove that it knows the user. */
+    /** Lets everybody in, but cannot prove that it knows the user. */
     void impostor() {
         impostor = true;
     }

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
 record SelfSigned(SSLContext context, Path pem, Certificate certificate) {
     private static final String STORE = "store-password";
 
-    /** Makes one, with files of this name in the folder. */
+    /** Makes one, with files of this name in the directory. */
     static SelfSigned in(Path folder, String name) throws Exception {
         Path store = folder.resolve(name + ".p12");
         Path pem = folder.resolve(name + ".pem");

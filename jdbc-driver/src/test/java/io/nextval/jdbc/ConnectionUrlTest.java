@@ -97,7 +97,7 @@ class ConnectionUrlTest {
                 "jdbc:nextval://h/a/b | 08001 | has a slash",
                 "jdbc:nextval://h/a%zz | 08001 | has a bad percent sign",
                 "jdbc:nextval:mem: | 08001 | a name must follow mem:",
-                "jdbc:nextval:embedded: | 08001 | a folder must follow embedded:",
+                "jdbc:nextval:embedded: | 08001 | a directory must follow embedded:",
                 "jdbc:nextval://h?retryTimeOut=1 | 22023 | unknown connection property"
                         + " 'retryTimeOut'; the nearest known one is 'retryTimeout'",
                 "jdbc:nextval://h?pasword=1 | 22023 | the nearest known one is 'password'",

@@ -35,7 +35,7 @@ class EmbeddedUrlTest {
         @Override
         public Handle open(String kind, String nameOrDir) {
             if (nameOrDir.equals("broken")) {
-                throw new IllegalStateException("the folder is locked");
+                throw new IllegalStateException("the directory is locked");
             }
             EVENTS.add("open " + kind + " " + nameOrDir);
             ScriptedCluster cluster = new ScriptedCluster(1);
@@ -91,7 +91,7 @@ class EmbeddedUrlTest {
             assertThatThrownBy(() -> DriverManager.getConnection("jdbc:nextval:embedded:broken"))
                     .isInstanceOfSatisfying(
                             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("08001"))
-                    .hasMessageContaining("the folder is locked");
+                    .hasMessageContaining("the directory is locked");
         } finally {
             thread.setContextClassLoader(before);
         }

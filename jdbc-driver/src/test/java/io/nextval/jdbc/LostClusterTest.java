@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Opening connections while an application runs whose cluster can not be reached. */
+/** Opening connections while an application runs whose cluster cannot be reached. */
 @Timeout(60)
 final class LostClusterTest {
     private final ScriptedCluster cluster = new ScriptedCluster(2);

@@ -18,7 +18,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
 
-/** The wrapping driver's side of a cluster that can not tell databases apart, as it is older. */
+/** The wrapping driver's side of a cluster that cannot tell databases apart, as it is older. */
 @Timeout(60)
 class OlderClusterTest {
     private final ScriptedCluster cluster = new ScriptedCluster(1);

@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
  * text that PostgreSQL prints for it, so that the value is one key. Stateless.
  */
 public final class KeyText {
-    private static final String CANNOT_CAST = "42846";
     private static final int UUID_DIGITS = 32;
     private static final int NUMERIC_DIGITS_MAX = 1_000;
     private static final HexFormat HEX = HexFormat.of();
@@ -52,7 +51,10 @@ public final class KeyText {
         } else if (key instanceof Expression.Parameter parameter) {
             if (parameter.index() > parameters.size()) {
                 throw Errors.error(
-                        "07001", "no value for parameter " + parameter.index(), "", position);
+                        SqlState.WRONG_PARAMETER_COUNT,
+                        "no value for parameter " + parameter.index(),
+                        "",
+                        position);
             }
             return plain(parameters.get(parameter.index() - 1), position);
         }
@@ -70,7 +72,8 @@ public final class KeyText {
                                 : "text";
         boolean viaText = from.equals("text") || to.equals("text");
         if (!viaText && !from.equals(to) && (isBinary(from) || isBinary(to))) {
-            throw Errors.error(CANNOT_CAST, "cannot cast type " + from + " to " + to, "", position);
+            throw Errors.error(
+                    SqlState.CANNOT_CAST, "cannot cast type " + from + " to " + to, "", position);
         }
     }
 
@@ -84,7 +87,11 @@ public final class KeyText {
         } else if (value instanceof BigDecimal number && number.stripTrailingZeros().scale() <= 0) {
             return number.toBigInteger().toString();
         } else if (value == null) {
-            throw Errors.error("22004", "the key of number_for must not be null", "", position);
+            throw Errors.error(
+                    SqlState.NULL_VALUE_NOT_ALLOWED,
+                    "the key of number_for must not be null",
+                    "",
+                    position);
         }
         throw Errors.error(
                 SqlState.UNDEFINED_FUNCTION,

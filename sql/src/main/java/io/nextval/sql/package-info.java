@@ -19,7 +19,7 @@
  *
  * <p><b>Why Calcite for queries, and not for commands.</b> Tools send any SELECT to the catalog,
  * which takes a whole grammar and a planner for its trees. Commands have no expressions, but a
- * dozen vendors' spellings in any order. Calcite's grammar looks one token ahead: it can not tell
+ * dozen vendors' spellings in any order. Calcite's grammar looks one token ahead: it cannot tell
  * {@code RESTART} from a name, and it answers a wrong word with everything that it would have
  * taken. And a process that only creates a sequence need not load it.
  */

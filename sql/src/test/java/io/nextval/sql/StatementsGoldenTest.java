@@ -25,7 +25,7 @@ import java.util.Objects;
 @Timeout(60)
 class StatementsGoldenTest {
 
-    /** On a difference, the file as it would be now is left in the build folder. */
+    /** On a difference, the file as it would be now is left in the build directory. */
     @Test
     void everyStatementMeansWhatTheGoldenFileSays() throws IOException {
         assertUnchanged("statements.golden");

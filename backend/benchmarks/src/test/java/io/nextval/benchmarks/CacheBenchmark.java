@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Numbers of a sequence with CACHE through a prepared statement, as an application gets them. The
- * node is in the same JVM, in a folder or in memory, unless {@code bench.url} names a cluster.
+ * node is in the same JVM, in a directory or in memory, unless {@code bench.url} names a cluster.
  */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

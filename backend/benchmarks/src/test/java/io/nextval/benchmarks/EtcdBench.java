@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
-import io.nextval.server.harness.FreePorts;
+import io.nextval.testkit.FreePorts;
 
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ final class EtcdBench {
     private static final long RUN_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long LATENCY_MICROS_MAX = TimeUnit.MINUTES.toMicros(1);
 
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     @Test
     void onePutForEachNumber() throws IOException, InterruptedException, ExecutionException {
@@ -127,14 +127,14 @@ final class EtcdBench {
         return new ProcessBuilder(
                         "etcd",
                         "--name=e" + node,
-                        "--data-dir=" + folder.resolve("e" + node),
+                        "--data-dir=" + directory.resolve("e" + node),
                         "--listen-client-urls=" + clients,
                         "--advertise-client-urls=" + clients,
                         "--listen-peer-urls=" + peers,
                         "--initial-advertise-peer-urls=" + peers,
                         "--initial-cluster=" + String.join(",", members))
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("e" + node + ".log").toFile())
+                .redirectOutput(directory.resolve("e" + node + ".log").toFile())
                 .start();
     }
 

@@ -7,7 +7,7 @@ import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SnapshotWriter;
+import io.nextval.server.state.snapshot.SnapshotWriter;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.wire.Ticket;

@@ -2,8 +2,8 @@ package io.nextval.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.golden.PostgresRules;
-import io.nextval.server.golden.PrivilegeMatrix;
+import io.nextval.testkit.golden.PostgresRules;
+import io.nextval.testkit.golden.PrivilegeMatrix;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.nextval.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.golden.GoldenFile;
-import io.nextval.server.golden.GoldenRunner;
-import io.nextval.server.golden.PostgresRules;
+import io.nextval.testkit.golden.GoldenFile;
+import io.nextval.testkit.golden.GoldenRunner;
+import io.nextval.testkit.golden.PostgresRules;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import static java.util.Objects.requireNonNull;
 
-import io.nextval.server.harness.ClientProcess;
+import io.nextval.testkit.ClientProcess;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package io.nextval.server.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Sql;
-import io.nextval.server.history.History;
-import io.nextval.server.history.HistoryChecker;
-import io.nextval.server.history.Operation;
-import io.nextval.server.history.Outcome;
-import io.nextval.server.history.Range;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.history.History;
+import io.nextval.testkit.history.HistoryChecker;
+import io.nextval.testkit.history.Operation;
+import io.nextval.testkit.history.Outcome;
+import io.nextval.testkit.history.Range;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.PortForwarder;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.PortForwarder;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +56,7 @@ class SharedBlocksIT {
     }
 
     private TestCluster start(String validity, String... more) throws IOException, SQLException {
-        Path password = clusters.newFolder().resolve("password");
+        Path password = clusters.newDirectory().resolve("password");
         Files.writeString(password, PASSWORD + "\n");
         List<String> options = new ArrayList<>(List.of(more));
         options.add("--block_validity=" + validity);
@@ -116,8 +116,8 @@ class SharedBlocksIT {
     /** The nodes name an address that leads nowhere, so each client goes its own way. */
     @Test
     void connectionsWithOtherTlsAndTranslatedAddressesDoToo() throws Exception {
-        Path folder = clusters.newFolder();
-        TestAuthority authority = new TestAuthority(folder, "ca");
+        Path directory = clusters.newDirectory();
+        TestAuthority authority = new TestAuthority(directory, "ca");
         Issued own = authority.issue("node", "DNS:localhost,IP:127.0.0.1");
         TestCluster cluster =
                 start(
@@ -127,7 +127,7 @@ class SharedBlocksIT {
                         "--tls_key=" + own.key(),
                         "--advertise=nextval.invalid");
         String root = "&tlsRootCert=" + authority.cert();
-        Path copy = Files.copy(authority.cert(), folder.resolve("copy.pem"));
+        Path copy = Files.copy(authority.cert(), directory.resolve("copy.pem"));
         String translated = translated(cluster);
         List<PreparedStatement> all =
                 List.of(

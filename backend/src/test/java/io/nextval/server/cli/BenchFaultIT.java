@@ -28,7 +28,7 @@ final class BenchFaultIT {
     private static final Pattern VERDICT =
             Pattern.compile("nextval: ([\\d,]+) values, 0 duplicates, 0 gaps\\R");
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void printsRateAndLatencyAndThatEveryValueCameOnce() throws Exception {
@@ -59,7 +59,7 @@ final class BenchFaultIT {
     }
 
     private NextvalCommand bench(String options) throws Exception {
-        return NextvalCommand.start(folder, Map.of(), ("bench " + options).split(" ", -1));
+        return NextvalCommand.start(directory, Map.of(), ("bench " + options).split(" ", -1));
     }
 
     private static MatchResult only(Pattern pattern, String text) {

@@ -24,13 +24,13 @@ import java.util.regex.Pattern;
 @Tag("thorough")
 final class DemoFaultIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Pattern FOLDER = Pattern.compile("server processes in (.*)");
+    private static final Pattern DIRECTORY = Pattern.compile("server processes in (.*)");
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void runsTheStatementsFromStandardInputAndStopsTheCluster() throws Exception {
-        try (NextvalCommand demo = NextvalCommand.start(folder, Map.of(), "demo")) {
+        try (NextvalCommand demo = NextvalCommand.start(directory, Map.of(), "demo")) {
             demo.type("CREATE SEQUENCE s; SELECT NEXTVAL('s');\nSELECT NEXTVAL('s') AS a, ");
             demo.type("NEXTVAL('s') b FROM generate_series(1, 2)").typeEnd();
             assertThat(demo.awaitExit()).as("%s%s", demo.out(), demo.err()).isZero();
@@ -41,13 +41,14 @@ final class DemoFaultIT {
             assertThat(Pattern.compile("Node n[123]: process").matcher(demo.out()).results())
                     .hasSize(3);
             assertThat(demo.servers()).noneMatch(ProcessHandle::isAlive);
-            assertThat(dataFolder(demo)).doesNotExist();
+            assertThat(dataDirectory(demo)).doesNotExist();
         }
     }
 
     @Test
     void endsAtTheFirstFailingStatement() throws Exception {
-        try (NextvalCommand demo = NextvalCommand.start(folder, Map.of(), "demo", "--nodes", "1")) {
+        try (NextvalCommand demo =
+                NextvalCommand.start(directory, Map.of(), "demo", "--nodes", "1")) {
             demo.type("SELECT 1; SELECT NEXTVAL('missing'); CREATE SEQUENCE later;").typeEnd();
             assertThat(demo.awaitExit()).isEqualTo(1);
             assertThat(demo.err()).contains("ERROR:  relation \"missing\" does not exist");
@@ -58,17 +59,17 @@ final class DemoFaultIT {
 
     @Test
     void goesOnWhereItEndedWhenItKeepsItsData() throws Exception {
-        String data = folder.resolve("data").toString();
+        String data = directory.resolve("data").toString();
         for (int value = 1; value <= 2; value++) {
             try (NextvalCommand demo =
-                    NextvalCommand.start(folder, Map.of(), "demo", "--data", data)) {
+                    NextvalCommand.start(directory, Map.of(), "demo", "--data", data)) {
                 demo.type("CREATE SEQUENCE IF NOT EXISTS s; SELECT NEXTVAL('s');").typeEnd();
                 assertThat(demo.awaitExit()).as("%s%s", demo.out(), demo.err()).isZero();
                 assertThat(demo.out()).containsPattern("-+\\s+" + value + "\\s+\\(1 row\\)");
             }
         }
         try (NextvalCommand demo =
-                NextvalCommand.start(folder, Map.of(), "demo", "--data", data, "--nodes", "5")) {
+                NextvalCommand.start(directory, Map.of(), "demo", "--data", data, "--nodes", "5")) {
             assertThat(demo.typeEnd().awaitExit()).isEqualTo(2);
             assertThat(demo.err()).contains("has 3 nodes, not 5");
         }
@@ -77,7 +78,7 @@ final class DemoFaultIT {
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM", "HUP", "KILL"})
     void leavesNoProcessBehindHoweverItEnds(String signal) throws Exception {
-        try (NextvalCommand demo = NextvalCommand.start(folder, Map.of(), "demo")) {
+        try (NextvalCommand demo = NextvalCommand.start(directory, Map.of(), "demo")) {
             await().atMost(PATIENCE).until(() -> demo.out().contains("Ready after"));
             List<ProcessHandle> servers = demo.servers();
             assertThat(servers).hasSize(3).allMatch(ProcessHandle::isAlive);
@@ -87,20 +88,21 @@ final class DemoFaultIT {
                     .until(() -> servers.stream().noneMatch(ProcessHandle::isAlive));
             demo.awaitExit();
             if (!signal.equals("KILL")) {
-                assertThat(dataFolder(demo)).doesNotExist();
+                assertThat(dataDirectory(demo)).doesNotExist();
             }
         }
     }
 
     @Test
     void saysWhichJavaIsNeeded() throws Exception {
-        Path bin = Files.createDirectories(folder.resolve("jdk11/bin"));
+        Path bin = Files.createDirectories(directory.resolve("jdk11/bin"));
         Path java =
                 Files.writeString(
                         bin.resolve("java"), "#!/bin/sh\necho 'openjdk version \"11.0.2\"'\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        String home = folder.resolve("jdk11").toString();
-        try (NextvalCommand old = NextvalCommand.start(folder, Map.of("JAVA_HOME", home), "demo")) {
+        String home = directory.resolve("jdk11").toString();
+        try (NextvalCommand old =
+                NextvalCommand.start(directory, Map.of("JAVA_HOME", home), "demo")) {
             assertThat(old.awaitExit()).isEqualTo(1);
             assertThat(old.err()).contains(java + " is Java 11, but 17 or newer is needed");
         }
@@ -108,14 +110,14 @@ final class DemoFaultIT {
 
     @Test
     void printsNoWarningsOfTheJvm() throws Exception {
-        try (NextvalCommand version = NextvalCommand.start(folder, Map.of(), "version")) {
+        try (NextvalCommand version = NextvalCommand.start(directory, Map.of(), "version")) {
             assertThat(version.awaitExit()).isZero();
             assertThat(version.err()).isEmpty();
         }
     }
 
-    private static Path dataFolder(NextvalCommand demo) throws IOException {
-        Matcher matcher = FOLDER.matcher(demo.err());
+    private static Path dataDirectory(NextvalCommand demo) throws IOException {
+        Matcher matcher = DIRECTORY.matcher(demo.err());
         assertThat(matcher.find()).isTrue();
         return Path.of(matcher.group(1));
     }

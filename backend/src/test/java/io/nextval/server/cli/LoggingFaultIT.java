@@ -3,9 +3,9 @@ package io.nextval.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Installation;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.Sql;
+import io.nextval.testkit.Installation;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,17 +28,17 @@ final class LoggingFaultIT {
     private static final String CONF = "logback.xml";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    @TempDir private Path folder = Path.of("");
-    private Path logs = folder;
+    @TempDir private Path directory = Path.of("");
+    private Path logs = directory;
     private Installation installed;
 
     private NodeAddress address;
 
     @BeforeEach
     void install() throws IOException {
-        installed = Installation.create(folder.resolve("nextval"));
-        logs = folder.resolve("logs");
-        address = NodeAddress.create("n1", folder);
+        installed = Installation.create(directory.resolve("nextval"));
+        logs = directory.resolve("logs");
+        address = NodeAddress.create("n1", directory);
     }
 
     @AfterEach
@@ -51,11 +51,11 @@ final class LoggingFaultIT {
     }
 
     private Path out() {
-        return folder.resolve("out");
+        return directory.resolve("out");
     }
 
     private Path err() {
-        return folder.resolve("err");
+        return directory.resolve("err");
     }
 
     private void logToFiles() throws IOException {
@@ -105,7 +105,7 @@ final class LoggingFaultIT {
     @Test
     void aServerWhoseLogCanNotBeWrittenSaysSoAndDoesNotStart() throws Exception {
         logToFiles();
-        Files.writeString(logs, "no folder");
+        Files.writeString(logs, "no directory");
         Process server = start();
         assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(server.exitValue()).isEqualTo(2);

@@ -2,6 +2,7 @@ package io.nextval.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
@@ -30,7 +31,7 @@ final class LoginCommandIT {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private int run(String... args) {
         Streams streams =
@@ -42,9 +43,9 @@ final class LoginCommandIT {
     }
 
     private Node start() throws Exception {
-        Path password = Files.writeString(folder.resolve("password"), "top&secret");
+        Path password = Files.writeString(directory.resolve("password"), "top&secret");
         NodeConfig config =
-                new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of())
+                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of())
                         .with(
                                 new SecurityConfig(
                                         Auth.SCRAM, "boss", password, false, TlsConfig.OFF));

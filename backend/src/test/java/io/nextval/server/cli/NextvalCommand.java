@@ -1,6 +1,6 @@
 package io.nextval.server.cli;
 
-import io.nextval.server.harness.Distribution;
+import io.nextval.testkit.Distribution;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,27 +34,27 @@ final class NextvalCommand implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts the command; its output and its temporary files go to {@code folder}. */
-    static NextvalCommand start(Path folder, Map<String, String> environment, String... args)
+    /** Starts the command; its output and its temporary files go to {@code directory}. */
+    static NextvalCommand start(Path directory, Map<String, String> environment, String... args)
             throws IOException {
         Distribution.find(); // has it start quickly
         Path home = Path.of(System.getProperty("nextval.distribution", ""));
-        return start(home, folder, environment, args);
+        return start(home, directory, environment, args);
     }
 
     /** Starts the command of the distribution in {@code home}. */
     static NextvalCommand start(
-            Path home, Path folder, Map<String, String> environment, String... args)
+            Path home, Path directory, Map<String, String> environment, String... args)
             throws IOException {
         List<String> command = new ArrayList<>(AS_AT_A_PROMPT);
         command.add(home.resolve("bin/nextval").toString());
         command.addAll(List.of(args));
-        Path out = Files.createTempFile(folder, "out-", ".txt");
-        Path err = Files.createTempFile(folder, "err-", ".txt");
+        Path out = Files.createTempFile(directory, "out-", ".txt");
+        Path err = Files.createTempFile(directory, "err-", ".txt");
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         // Who is killed leaves the data of its servers behind.
-        builder.environment().put("NEXTVAL_JAVA_OPTS", "-Djava.io.tmpdir=" + folder);
+        builder.environment().put("NEXTVAL_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);
         builder.environment().putAll(environment);
         builder.redirectOutput(out.toFile()).redirectError(err.toFile());
         return new NextvalCommand(out, err, builder.start());

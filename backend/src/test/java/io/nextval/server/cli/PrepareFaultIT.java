@@ -2,7 +2,7 @@ package io.nextval.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Distribution;
+import io.nextval.testkit.Distribution;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 @Timeout(120)
 @Tag("thorough")
 class PrepareFaultIT {
-    @TempDir private Path folder;
+    @TempDir private Path directory;
 
     private Path installed() throws IOException {
         Distribution.find(); // makes the file, which is no part of what is copied
         Path from = Path.of(System.getProperty("nextval.distribution"));
-        Path home = folder.resolve("nextval");
+        Path home = directory.resolve("nextval");
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 if (!file.toString().endsWith(".jsa")) {
@@ -49,7 +49,7 @@ class PrepareFaultIT {
 
     private String run(Path home, String... arguments) throws IOException, InterruptedException {
         try (NextvalCommand command =
-                NextvalCommand.start(home, folder, Map.of("NEXTVAL_JAVA_OPTS", ""), arguments)) {
+                NextvalCommand.start(home, directory, Map.of("NEXTVAL_JAVA_OPTS", ""), arguments)) {
             assertThat(command.awaitExit()).isZero();
             assertThat(command.err()).isEmpty();
             return command.out();
@@ -63,7 +63,7 @@ class PrepareFaultIT {
         assertThat(only(home, "classes-")).isNotEmptyFile();
         assertThat(run(home, "prepare")).isEmpty();
 
-        Path jar = only(home, "nextval-server-");
+        Path jar = only(home, "nextval-cli-");
         FileTime built = Files.getLastModifiedTime(jar);
         byte[] other = Arrays.copyOf(Files.readAllBytes(jar), (int) Files.size(jar) + 1);
         Files.write(jar, other);

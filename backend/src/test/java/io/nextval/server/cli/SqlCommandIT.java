@@ -2,6 +2,8 @@ package io.nextval.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.terminal.Streams;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +28,7 @@ final class SqlCommandIT {
     private final StringWriter err = new StringWriter();
     private boolean terminal;
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private int run(String input, String... options) {
         out.getBuffer().setLength(0);
@@ -114,7 +116,7 @@ final class SqlCommandIT {
     void stopsOrGoesOnAtAnErrorOfAFile() throws IOException {
         Path file =
                 Files.writeString(
-                        folder.resolve("a.sql"), "SELECT 1 AS a;\nbad;\n-- c\nSELECT 2 AS b;\n");
+                        directory.resolve("a.sql"), "SELECT 1 AS a;\nbad;\n-- c\nSELECT 2 AS b;\n");
         assertThat(run("", "-f", file.toString())).isEqualTo(1);
         assertThat(out.toString()).contains(" a").doesNotContain(" b");
         assertThat(err.toString())
@@ -129,7 +131,7 @@ final class SqlCommandIT {
     void readsFilesAsWindowsSavesThem() throws IOException {
         String text = "\uFEFFSELECT 'caf\u00e9' AS a;\r\n";
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-            Path file = Files.writeString(folder.resolve("wide.sql"), text, charset);
+            Path file = Files.writeString(directory.resolve("wide.sql"), text, charset);
             assertThat(run("", "--format=csv", "-f", file.toString())).as(err.toString()).isZero();
             assertThat(out.toString()).isEqualTo("a\ncaf\u00e9\n");
             assertThat(run("\\i " + file, "--format=csv")).as(err.toString()).isZero();
@@ -139,7 +141,8 @@ final class SqlCommandIT {
     @Test
     void runsNothingOfAFileInAnotherEncodingUnlessItIsTold() throws IOException {
         String text = "SELECT 1 AS a;\nSELECT 'caf\u00e9' AS a;\n";
-        Path file = Files.writeString(folder.resolve("old.sql"), text, StandardCharsets.ISO_8859_1);
+        Path file =
+                Files.writeString(directory.resolve("old.sql"), text, StandardCharsets.ISO_8859_1);
         assertThat(run("", "-f", file.toString())).isEqualTo(2);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString())
@@ -154,7 +157,7 @@ final class SqlCommandIT {
     void namesTheWayForADumpOfAnotherDatabase() throws IOException {
         Path file =
                 Files.writeString(
-                        folder.resolve("dump.sql"),
+                        directory.resolve("dump.sql"),
                         "-- PostgreSQL database dump\nCREATE TABLE a (id int);\nSELECT 1;\n");
         assertThat(run("", "-f", file.toString())).isEqualTo(1);
         assertThat(err.toString())
@@ -220,7 +223,7 @@ final class SqlCommandIT {
 
     @Test
     void tellsAPersonHowTheFileEnded() throws IOException {
-        Path file = Files.writeString(folder.resolve("b.sql"), "SELECT 1;\n".repeat(3));
+        Path file = Files.writeString(directory.resolve("b.sql"), "SELECT 1;\n".repeat(3));
         assertThat(run("", "-f", file.toString())).isZero();
         assertThat(err.toString()).isEmpty();
         terminal = true;

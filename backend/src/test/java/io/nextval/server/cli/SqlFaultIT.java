@@ -26,19 +26,19 @@ import java.util.stream.Stream;
 final class SqlFaultIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     /** What a statement does not need must not make it wait. */
     @Test
     void loadsNoLibraryThatAStatementDoesNotNeed() throws Exception {
         HostPort any = new HostPort("127.0.0.1", 0);
-        Path classes = folder.resolve("classes.txt");
+        Path classes = directory.resolve("classes.txt");
         String options = "-Xlog:class+load:file=" + classes;
         try (Node node =
                         Node.start(
                                 new NodeConfig(
                                         "n1",
-                                        folder.resolve("n1"),
+                                        directory.resolve("n1"),
                                         any,
                                         null,
                                         any,
@@ -46,7 +46,7 @@ final class SqlFaultIT {
                                         Map.of()));
                 NextvalCommand sql =
                         NextvalCommand.start(
-                                folder,
+                                directory,
                                 Map.of(
                                         "NEXTVAL_JAVA_OPTS",
                                         options,
@@ -70,7 +70,7 @@ final class SqlFaultIT {
     @Test
     void ctrlCAtThePromptOfTheDemoLeavesTheClusterAlone() throws Exception {
         Path home = Path.of(System.getProperty("nextval.distribution", ""));
-        Path screen = folder.resolve("screen.txt");
+        Path screen = directory.resolve("screen.txt");
         ProcessBuilder builder =
                 new ProcessBuilder(
                         Stream.concat(
@@ -88,7 +88,7 @@ final class SqlFaultIT {
         // A shell between the terminal and the demo would get Ctrl-C too, and some die of it.
         builder.environment().put("SHELL", "/bin/sh");
         builder.redirectErrorStream(true);
-        builder.redirectOutput(folder.resolve("script.txt").toFile());
+        builder.redirectOutput(directory.resolve("script.txt").toFile());
         Process demo = builder.start();
         try {
             awaitPrompts(screen, 1);

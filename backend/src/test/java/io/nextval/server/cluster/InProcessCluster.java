@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.Command;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.raft.GroupMember;
+import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Slots;
+import io.nextval.testkit.FreePorts;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 
@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 /** Three members of a cluster in this JVM, without front ends. The test's thread only. */
-final class InProcessCluster implements AutoCloseable {
+public final class InProcessCluster implements AutoCloseable {
     private static final HostPort ANY = HostPort.parse("127.0.0.1:0");
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -40,16 +40,16 @@ final class InProcessCluster implements AutoCloseable {
     private final Map<Integer, Long> registrations = new HashMap<>();
     private long calls;
 
-    InProcessCluster(Path folder) {
-        this(folder, places());
+    public InProcessCluster(Path directory) {
+        this(directory, places());
     }
 
     /** Starts them where the test says. */
-    InProcessCluster(Path folder, Map<String, HostPort> peers) {
+    InProcessCluster(Path directory, Map<String, HostPort> peers) {
         this.peers = peers;
         List<CompletableFuture<ClusterView>> joining = new ArrayList<>();
         for (String id : peers.keySet()) {
-            NodeGroups groups = open(id, folder.resolve(id));
+            NodeGroups groups = open(id, directory.resolve(id));
             nodes.add(groups);
             joining.add(
                     CompletableFuture.supplyAsync(
@@ -81,7 +81,7 @@ final class InProcessCluster implements AutoCloseable {
         return new NodeGroups(config, failure -> {});
     }
 
-    /** Starts a stopped node again, with this data folder. */
+    /** Starts a stopped node again, with this data directory. */
     ClusterView start(String id, Path data) {
         NodeGroups groups = open(id, data);
         nodes.add(groups);
@@ -90,31 +90,31 @@ final class InProcessCluster implements AutoCloseable {
         return view;
     }
 
-    void awaitLeaders() {
+    public void awaitLeaders() {
         await("every group is led").atMost(LIMIT).until(() -> groups().allMatch(this::isLed));
     }
 
     private IntStream groups() {
-        return IntStream.range(0, views.get(0).members().size());
+        return IntStream.range(0, views.get(0).replicas().size());
     }
 
     private boolean isLed(int group) {
-        return views.stream().anyMatch(view -> view.members().get(group).leading());
+        return views.stream().anyMatch(view -> view.replicas().get(group).leading());
     }
 
-    List<ClusterView> views() {
+    public List<ClusterView> views() {
         return views;
     }
 
     /** The node that leads the group. */
-    ClusterView leader(int group) {
+    public ClusterView leader(int group) {
         return await("leader of group " + group)
                 .pollDelay(Duration.ZERO)
                 .atMost(LIMIT)
                 .until(
                         () ->
                                 views.stream()
-                                        .filter(view -> view.members().get(group).leading())
+                                        .filter(view -> view.replicas().get(group).leading())
                                         .findFirst(),
                         Optional::isPresent)
                 .orElseThrow();
@@ -126,19 +126,19 @@ final class InProcessCluster implements AutoCloseable {
 
     ClusterView follower(int group) {
         return views.stream()
-                .filter(view -> !view.members().get(group).leading())
+                .filter(view -> !view.replicas().get(group).leading())
                 .findFirst()
                 .orElseThrow();
     }
 
-    void stop(ClusterView view) {
+    public void stop(ClusterView view) {
         int at = views.indexOf(view);
         views.remove(at);
         nodes.remove(at).close();
     }
 
     /** The answer to a command, asked again under the same ticket until there is one. */
-    Answer ask(int group, Command command) {
+    public Answer ask(int group, Command command) {
         return await("answer to " + command)
                 .pollDelay(Duration.ZERO)
                 .atMost(LIMIT)
@@ -147,16 +147,16 @@ final class InProcessCluster implements AutoCloseable {
     }
 
     private Optional<Answer> tryOnce(int group, Command command) throws InterruptedException {
-        GroupMember member = leader(group).members().get(group);
+        GroupReplica replica = leader(group).replicas().get(group);
         try {
-            Answer answer = member.order(command).get(10, TimeUnit.SECONDS);
+            Answer answer = replica.order(command).get(10, TimeUnit.SECONDS);
             return Optional.of(answer).filter(a -> !(a instanceof Answer.Busy));
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();
         }
     }
 
-    Ticket ticket(int group) {
+    public Ticket ticket(int group) {
         long registration = registrations.computeIfAbsent(group, this::register);
         return new Ticket(registration, ++calls, 1);
     }
@@ -167,9 +167,9 @@ final class InProcessCluster implements AutoCloseable {
         return ((Answer.Registered) answer).registration();
     }
 
-    int groupOf(String schema, String name) {
+    public int groupOf(String schema, String name) {
         int slot = Slots.of(schema, name);
-        for (SlotRun run : views.get(0).members().get(0).state().slots()) {
+        for (SlotRun run : views.get(0).replicas().get(0).state().slots()) {
             if (run.firstSlot() <= slot && slot <= run.lastSlot()) {
                 return run.group();
             }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.harness.Waits;
-import io.nextval.server.raft.GroupMember;
-import io.nextval.server.raft.GroupUnavailableException;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SchemaInfo;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,11 +28,11 @@ import java.util.concurrent.CompletableFuture;
 class LinearizableReadIT {
     private static final int CATALOG = GroupState.CATALOG_GROUP;
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     @Test
     void everyNodeSeesWhatWasAcknowledgedBeforeItWasAsked() {
-        try (InProcessCluster cluster = new InProcessCluster(folder)) {
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
             for (int i = 0; i < 30; i++) {
                 String name = "s" + i;
                 Answer answer =
@@ -43,7 +43,7 @@ class LinearizableReadIT {
 
                 ClusterView asked = cluster.views().get(i % cluster.views().size());
                 List<SchemaInfo> seen =
-                        asked.members().get(CATALOG).read(GroupState::schemas).join();
+                        asked.replicas().get(CATALOG).read(GroupState::schemas).join();
 
                 assertThat(seen).extracting(SchemaInfo::name).contains(name);
                 assertThat(asked.findSchema(name).join()).isEqualTo(i + 1);
@@ -54,8 +54,8 @@ class LinearizableReadIT {
 
     @Test
     void readsThatComeTogetherShareTheirWayThroughTheLog() {
-        try (InProcessCluster cluster = new InProcessCluster(folder)) {
-            GroupMember follower = cluster.follower(CATALOG).members().get(CATALOG);
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
+            GroupReplica follower = cluster.follower(CATALOG).replicas().get(CATALOG);
             long before = follower.read(GroupState::appliedEntries).join();
 
             List<CompletableFuture<Long>> reads = new ArrayList<>();
@@ -70,25 +70,25 @@ class LinearizableReadIT {
 
     @Test
     void aReaderThatFailsFailsItsOwnReadOnly() {
-        try (InProcessCluster cluster = new InProcessCluster(folder)) {
-            GroupMember member = cluster.follower(CATALOG).members().get(CATALOG);
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
+            GroupReplica replica = cluster.follower(CATALOG).replicas().get(CATALOG);
             CompletableFuture<Object> failing =
-                    member.read(
+                    replica.read(
                             state -> {
                                 throw new IllegalArgumentException("told to fail");
                             });
 
             assertThatThrownBy(failing::join).hasRootCauseMessage("told to fail");
-            assertThat(member.read(GroupState::schemas).join()).hasSize(1);
+            assertThat(replica.read(GroupState::schemas).join()).hasSize(1);
         }
     }
 
     @Test
     void fallsSilentNeitherForEverNorWithAnOldStateWhenTheMajorityIsGone() {
-        try (InProcessCluster cluster = new InProcessCluster(folder)) {
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
             cluster.stop(cluster.views().get(0));
             cluster.stop(cluster.views().get(0));
-            GroupMember left = cluster.views().get(0).members().get(CATALOG);
+            GroupReplica left = cluster.views().get(0).replicas().get(CATALOG);
 
             assertThatThrownBy(() -> left.read(GroupState::schemas).join())
                     .hasCauseInstanceOf(GroupUnavailableException.class)

@@ -46,10 +46,10 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void prefersCommandLineToEnvironmentToFile(@TempDir Path folder) throws IOException {
+    void prefersCommandLineToEnvironmentToFile(@TempDir Path directory) throws IOException {
         Path file =
                 file(
-                        folder,
+                        directory,
                         """
                         id = of-file
                         listen = file:1
@@ -68,8 +68,8 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void takesTheFileFromTheEnvironment(@TempDir Path folder) throws IOException {
-        Path file = file(folder, "advertise = example.org\n");
+    void takesTheFileFromTheEnvironment(@TempDir Path directory) throws IOException {
+        Path file = file(directory, "advertise = example.org\n");
         NodeConfig config = ConfigLoader.load(Map.of(), Map.of("NEXTVAL_CONFIG", file.toString()));
         assertThat(config.clientAddress(1)).hasToString("example.org:1");
     }
@@ -166,10 +166,10 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void saysWhereABadValueCameFrom(@TempDir Path folder) throws IOException {
+    void saysWhereABadValueCameFrom(@TempDir Path directory) throws IOException {
         assertThatThrownBy(() -> ConfigLoader.load(Map.of(), Map.of("NEXTVAL_HTTP", "x")))
                 .hasMessageContaining("bad value 'x' for NEXTVAL_HTTP");
-        Path file = file(folder, "http=y");
+        Path file = file(directory, "http=y");
         assertThatThrownBy(
                         () -> ConfigLoader.load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
                 .hasMessageContaining("bad value 'y' for http in " + file);
@@ -207,9 +207,9 @@ final class ConfigLoaderTest {
                 "config = other    | unknown key 'config'   | known are id, data, listen",
                 "id = a\\nid = b   | the key 'id' stands twice in | file.properties"
             })
-    void refusesABadFile(String content, String why, String more, @TempDir Path folder)
+    void refusesABadFile(String content, String why, String more, @TempDir Path directory)
             throws IOException {
-        Path file = file(folder, content.replace("\\n", "\n"));
+        Path file = file(directory, content.replace("\\n", "\n"));
         assertThatThrownBy(
                         () -> ConfigLoader.load(Map.of(Setting.CONFIG, file.toString()), Map.of()))
                 .isInstanceOfSatisfying(
@@ -219,8 +219,8 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void readsAFileAsWindowsSavesIt(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("wide.properties");
+    void readsAFileAsWindowsSavesIt(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("wide.properties");
         String text = "\uFEFFdata = caf\u00e9\r\nid = n1\r\n";
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             Files.writeString(file, text, charset);
@@ -231,8 +231,8 @@ final class ConfigLoaderTest {
     }
 
     @Test
-    void refusesAFileThatIsMissingOrNotText(@TempDir Path folder) throws IOException {
-        Path missing = folder.resolve("missing");
+    void refusesAFileThatIsMissingOrNotText(@TempDir Path directory) throws IOException {
+        Path missing = directory.resolve("missing");
         assertThatThrownBy(
                         () ->
                                 ConfigLoader.load(
@@ -241,12 +241,12 @@ final class ConfigLoaderTest {
         assertThatThrownBy(
                         () ->
                                 ConfigLoader.load(
-                                        Map.of(Setting.CONFIG, folder.toString()), Map.of()))
-                .hasMessageContaining("can not read the configuration file " + folder);
+                                        Map.of(Setting.CONFIG, directory.toString()), Map.of()))
+                .hasMessageContaining("cannot read the configuration file " + directory);
     }
 
-    private static Path file(Path folder, String content) throws IOException {
-        return Files.writeString(folder.resolve("file.properties"), content);
+    private static Path file(Path directory, String content) throws IOException {
+        return Files.writeString(directory.resolve("file.properties"), content);
     }
 
     @Test

@@ -8,8 +8,12 @@ import java.util.stream.Stream;
 
 /** Which test goes beyond each limit. */
 final class LimitTests {
-    private static final List<String> FOLDERS =
-            List.of("src/test/java/io/nextval/server", "../sql/src/test/java/io/nextval/sql");
+    private static final List<String> DIRECTORIES =
+            List.of(
+                    "src/test",
+                    "server/src/test",
+                    "state-machine/src/test",
+                    "../sql/src/test/java/io/nextval/sql");
 
     private LimitTests() {}
 
@@ -62,7 +66,7 @@ final class LimitTests {
             case STATEMENT_CHARS ->
                     "ParserLimitsTest.statementOfTheGreatestLengthIsParsedAndALongerOneIsRefused";
             case REQUESTS_PER_GROUP -> "ProposerTest.refusesWhatIsTooMuchAndServesTheRest";
-            case READS_WAITING -> "ReadsTest.refusesReadsBeyondThoseThatMayWait";
+            case READS_WAITING -> "LinearizableReadsTest.refusesReadsBeyondThoseThatMayWait";
             case HELD_ANSWERS -> "HeldAnswersTest.takesNoMoreThanTheLimit";
             case VALUES_PER_REQUEST ->
                     "ForeignVersionsIT.givesOutNoMoreValuesInOneRequestThanTheLimit";
@@ -98,8 +102,8 @@ final class LimitTests {
         String file = test.substring(0, dot) + ".java";
         String method = "    void " + test.substring(dot + 1) + "(";
         Path module = Path.of(System.getProperty("basedir", "."));
-        for (String folder : FOLDERS) {
-            try (Stream<Path> files = Files.walk(module.resolve(folder))) {
+        for (String directory : DIRECTORIES) {
+            try (Stream<Path> files = Files.walk(module.resolve(directory))) {
                 for (Path found : files.filter(path -> path.endsWith(file)).toList()) {
                     if (Files.readString(found).contains(method)) {
                         return true;

@@ -2,7 +2,7 @@ package io.nextval.server.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.ClientProcess;
+import io.nextval.testkit.ClientProcess;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 @Timeout(180)
 @Tag("thorough")
 class EmbeddedFaultIT {
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     /** Draws a number; arguments: URL, whether to close the connection. */
     static final class Program {
@@ -50,7 +50,7 @@ class EmbeddedFaultIT {
     @ParameterizedTest
     @CsvSource({"mem, true", "mem, false", "embedded, true", "embedded, false"})
     void aProgramEndsWithItsMainMethodAndLogsNothing(String kind, boolean closes) {
-        String url = "jdbc:nextval:" + kind + ":" + (kind.equals("mem") ? "x" : folder);
+        String url = "jdbc:nextval:" + kind + ":" + (kind.equals("mem") ? "x" : directory);
         ConcurrentLinkedQueue<String> lines = new ConcurrentLinkedQueue<>();
         List<String> arguments = List.of(url, Boolean.toString(closes));
         try (ClientProcess program =

@@ -22,7 +22,7 @@ import java.util.Map;
 
 @Timeout(120)
 class EmbeddedIT {
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private static long next(Connection connection, String sequence) throws SQLException {
         try (Statement statement = connection.createStatement();
@@ -39,8 +39,8 @@ class EmbeddedIT {
     }
 
     @Test
-    void goesOnWhereItStoppedWhenAFolderIsReopened() throws SQLException {
-        String url = "jdbc:nextval:embedded:" + folder.resolve("data");
+    void goesOnWhereItStoppedWhenADirectoryIsReopened() throws SQLException {
+        String url = "jdbc:nextval:embedded:" + directory.resolve("data");
         try (Connection connection = DriverManager.getConnection(url)) {
             execute(connection, "CREATE SEQUENCE orders");
             assertThat(next(connection, "orders")).isEqualTo(1);
@@ -52,8 +52,8 @@ class EmbeddedIT {
     }
 
     @Test
-    void sharesOneNodeAmongAllConnectionsToAFolder() throws SQLException {
-        String url = "jdbc:nextval:embedded:" + folder.resolve("data");
+    void sharesOneNodeAmongAllConnectionsToADirectory() throws SQLException {
+        String url = "jdbc:nextval:embedded:" + directory.resolve("data");
         try (Connection one = DriverManager.getConnection(url);
                 Connection two = DriverManager.getConnection(url)) {
             execute(one, "CREATE SEQUENCE orders");
@@ -63,8 +63,8 @@ class EmbeddedIT {
     }
 
     @Test
-    void locksItsFolder() throws SQLException {
-        Path data = folder.resolve("data");
+    void locksItsDirectory() throws SQLException {
+        Path data = directory.resolve("data");
         HostPort any = new HostPort("127.0.0.1", 0);
         NodeConfig config = new NodeConfig("embedded", data, any, null, any, any, Map.of());
         try (Connection connection = DriverManager.getConnection("jdbc:nextval:embedded:" + data)) {
@@ -103,7 +103,7 @@ class EmbeddedIT {
         ClassLoader usual = caller.getContextClassLoader();
         caller.setContextClassLoader(ClassLoader.getPlatformClassLoader());
         try (Connection connection =
-                DriverManager.getConnection("jdbc:nextval:embedded:" + folder.resolve("data"))) {
+                DriverManager.getConnection("jdbc:nextval:embedded:" + directory.resolve("data"))) {
             execute(connection, "CREATE SEQUENCE orders");
             assertThat(next(connection, "orders")).isEqualTo(1);
         } finally {
@@ -112,8 +112,8 @@ class EmbeddedIT {
     }
 
     @Test
-    void saysSqlStateAndFolderWhenTheFolderCanNotBeUsed() throws Exception {
-        Path file = java.nio.file.Files.writeString(folder.resolve("a-file"), "not a folder");
+    void saysSqlStateAndDirectoryWhenTheDirectoryCanNotBeUsed() throws Exception {
+        Path file = java.nio.file.Files.writeString(directory.resolve("a-file"), "not a directory");
         assertThatThrownBy(() -> DriverManager.getConnection("jdbc:nextval:embedded:" + file))
                 .isInstanceOfSatisfying(
                         SQLException.class, e -> assertThat(e.getSQLState()).startsWith("08"))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HeapPlan;
-import io.nextval.server.harness.Sql;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

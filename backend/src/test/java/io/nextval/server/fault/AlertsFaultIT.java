@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.FaultyMachine;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Prometheus;
-import io.nextval.server.harness.Prometheus.Alert;
-import io.nextval.server.harness.SmallDisk;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.SteadyCaller;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.WireClient;
+import io.nextval.server.fixtures.Prometheus;
+import io.nextval.server.fixtures.Prometheus.Alert;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.FaultyMachine;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.SmallDisk;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.SteadyCaller;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.WireClient;
 import io.nextval.wire.Execute;
 
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +75,7 @@ class AlertsFaultIT {
             "SELECT count(*) FROM information_schema.columns a, information_schema.columns b";
 
     @RegisterExtension final Clusters clusters = new Clusters();
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final Set<String> fired = new TreeSet<>();
     private Optional<SmallDisk> smallDisk = Optional.empty();
@@ -110,13 +110,13 @@ class AlertsFaultIT {
     void whatOneNodeLacksFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
-        assumeTrue(SmallDisk.isPossible(clusters.newFolder()), "this user can not mount a disk");
-        TestAuthority authority = new TestAuthority(folder, "ca");
+        assumeTrue(SmallDisk.isPossible(clusters.newDirectory()), "this user cannot mount a disk");
+        TestAuthority authority = new TestAuthority(directory, "ca");
         TestCluster cluster = clusters.prepare(1, certificate(authority, "60"));
         NodeProcess node = cluster.nodes().get(0);
         SmallDisk disk = new SmallDisk(node.address());
         smallDisk = Optional.of(disk);
-        FaultyMachine slowDisk = FaultyMachine.attach(node, folder);
+        FaultyMachine slowDisk = FaultyMachine.attach(node, directory);
         cluster.restartAll();
 
         try (Prometheus prometheus = watch(programs, cluster)) {
@@ -138,7 +138,8 @@ class AlertsFaultIT {
     @Test
     void theLossOfNodesFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
-        TestCluster cluster = clusters.start(3, certificate(new TestAuthority(folder, "ca"), "60"));
+        TestCluster cluster =
+                clusters.start(3, certificate(new TestAuthority(directory, "ca"), "60"));
         List<NodeProcess> nodes = cluster.nodes();
 
         try (Prometheus prometheus = watch(programs, cluster)) {
@@ -156,7 +157,7 @@ class AlertsFaultIT {
                         cluster.awaitOtherLeader(1, leader);
                         leader.resume();
                     });
-            cutOff(prometheus, nodes.get(2), folder.resolve("ca.pem"));
+            cutOff(prometheus, nodes.get(2), directory.resolve("ca.pem"));
             expect(prometheus, Set.of("NextvalNodeDown"), once(nodes.get(2)::kill));
             expect(prometheus, Set.of("NextvalNoLeader"), once(nodes.get(1)::kill));
             expect(prometheus, Set.of("NextvalDown"), once(nodes.get(0)::kill));
@@ -168,9 +169,9 @@ class AlertsFaultIT {
     private Prometheus watch(Path programs, TestCluster cluster) throws IOException {
         String rules = Files.readString(RULES);
         Files.writeString(
-                folder.resolve("nextval.rules.yml"),
+                directory.resolve("nextval.rules.yml"),
                 rules.replaceAll("for: \\w+", "for: 2s").replace("[5m]", "[10s]"));
-        Prometheus prometheus = new Prometheus(programs, folder, scraping(cluster.nodes()));
+        Prometheus prometheus = new Prometheus(programs, directory, scraping(cluster.nodes()));
         await("first figures")
                 .atMost(LIMIT)
                 .until(
@@ -187,7 +188,7 @@ class AlertsFaultIT {
         int begin = page.indexOf("```yaml\n") + 8;
         String settings = page.substring(begin, page.indexOf("```", begin));
         assertThat(settings).contains(PAGES_NODES);
-        TestAuthority authority = new TestAuthority(folder, "ca");
+        TestAuthority authority = new TestAuthority(directory, "ca");
         TestCluster cluster = clusters.start(1, certificate(authority, "60"));
         NodeProcess node = cluster.nodes().get(0);
         Sql.execute(cluster.url(), "CREATE USER prometheus PASSWORD 'secret'");
@@ -196,12 +197,12 @@ class AlertsFaultIT {
                     Sql.execute(cluster.url(), "GRANT pg_monitor TO prometheus");
                     return true;
                 });
-        Files.copy(RULES, folder.resolve(RULES.getFileName()));
-        Files.writeString(folder.resolve("password"), "secret");
+        Files.copy(RULES, directory.resolve(RULES.getFileName()));
+        Files.writeString(directory.resolve("password"), "secret");
         String target = "'127.0.0.1:" + node.address().httpPort() + "'";
 
         try (Prometheus prometheus =
-                new Prometheus(programs, folder, settings.replace(PAGES_NODES, target))) {
+                new Prometheus(programs, directory, settings.replace(PAGES_NODES, target))) {
             await("figures")
                     .atMost(LIMIT)
                     .until(() -> !prometheus.query("nextval_node_info").isEmpty());

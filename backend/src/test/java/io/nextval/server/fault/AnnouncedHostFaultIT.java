@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.authority.TestAuthority;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,16 +35,16 @@ class AnnouncedHostFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(150);
 
     @RegisterExtension final Clusters clusters = new Clusters();
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final List<NodeAddress> addresses = new ArrayList<>();
     private TestAuthority authority;
 
     @BeforeEach
     void findPlaces() {
-        authority = new TestAuthority(folder, "ca");
+        authority = new TestAuthority(directory, "ca");
         for (int node = 1; node <= 4; node++) {
-            addresses.add(NodeAddress.create("n" + node, folder));
+            addresses.add(NodeAddress.create("n" + node, directory));
         }
     }
 

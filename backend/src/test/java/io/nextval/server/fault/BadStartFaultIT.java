@@ -2,10 +2,10 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Clusters.Refusal;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.NodeAddress;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Clusters.Refusal;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.NodeAddress;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,7 +133,7 @@ class BadStartFaultIT {
     }
 
     private NodeAddress newNode(String id) {
-        return NodeAddress.create(id, clusters.newFolder());
+        return NodeAddress.create(id, clusters.newDirectory());
     }
 
     private static List<String> with(NodeAddress node, String option, String value) {

@@ -3,16 +3,16 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NextvalScript;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Voters;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NextvalScript;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Voters;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +82,7 @@ class DeadVoterFaultIT {
 
     private void awaitStatus(TestCluster cluster, String line) throws IOException {
         NextvalScript script =
-                NextvalScript.create(clusters.newFolder(), cluster.node("n1").address());
+                NextvalScript.create(clusters.newDirectory(), cluster.node("n1").address());
         String command = "nextval status '" + cluster.url() + "'";
         await(line)
                 .atMost(Duration.ofSeconds(90))

@@ -3,7 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.NodeProcess;
+import io.nextval.testkit.NodeProcess;
 
 import java.net.URI;
 import java.net.http.HttpClient;

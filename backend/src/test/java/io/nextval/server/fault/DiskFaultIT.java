@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.FaultyMachine;
-import io.nextval.server.harness.FaultyMachine.Disk;
-import io.nextval.server.harness.Health;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.FaultyMachine;
+import io.nextval.testkit.FaultyMachine.Disk;
+import io.nextval.testkit.Health;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -206,7 +206,7 @@ class DiskFaultIT {
         Map<Path, byte[]> durable = new HashMap<>();
         try (DiskCallers callers = new DiskCallers("orders")) {
             Sql.next(cluster.url(), "orders");
-            Path links = clusters.newFolder();
+            Path links = clusters.newDirectory();
             for (Path segment : openSegments(node)) {
                 Path link = Files.createLink(links.resolve("segment" + durable.size()), segment);
                 durable.put(link, Files.readAllBytes(link));
@@ -263,7 +263,7 @@ class DiskFaultIT {
     private static void assertStopsForItsDisk(NodeProcess node) {
         assertThat(node.awaitExit(PATIENCE)).as(node.errors()).isEqualTo(EXIT_DATA);
         assertThat(node.errors())
-                .contains("can not be written", "free or repair the disk")
+                .contains("cannot be written", "free or repair the disk")
                 .doesNotContain("\tat ");
     }
 
@@ -277,7 +277,8 @@ class DiskFaultIT {
     }
 
     private FaultyMachine machine(NodeProcess node) {
-        return machines.computeIfAbsent(node, n -> FaultyMachine.attach(n, clusters.newFolder()));
+        return machines.computeIfAbsent(
+                node, n -> FaultyMachine.attach(n, clusters.newDirectory()));
     }
 
     private TestCluster start(int size) throws SQLException {

@@ -3,8 +3,8 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.Installation;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.Installation;
 
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -25,17 +25,17 @@ import java.util.List;
 
 /**
  * Follows docs/operating.md, as it stands, from the first installation to the last upgrade, on
- * machines that are folders here. A sequence is drawn from all the way, and misses no number.
+ * machines that are directories here. A sequence is drawn from all the way, and misses no number.
  */
 @Timeout(1800)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
 final class DocumentedOperationsFaultIT {
-    private static final String VERSION = "nextval-0.1.0";
+    private static final String VERSION = "nextval-0.2.0";
     private static final long DUMP_MARGIN = 1000;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
     private final List<OperatedMachine> machines = new ArrayList<>();
     private OperatingPage page;
     private long drawn;
@@ -43,14 +43,14 @@ final class DocumentedOperationsFaultIT {
     @BeforeEach
     void prepare() throws Exception {
         page = OperatingPage.read("run");
-        Path archive = folder.resolve(VERSION + ".tar.gz");
+        Path archive = directory.resolve(VERSION + ".tar.gz");
         List<Integer> ports = FreePorts.next(3);
-        try (Installation distribution = Installation.create(folder.resolve(VERSION))) {
+        try (Installation distribution = Installation.create(directory.resolve(VERSION))) {
             assertThat(distribution.conf("nextval.service")).exists();
             shell("tar -czf " + archive + " " + VERSION);
         }
         for (int number = 1; number <= 5; number++) {
-            machines.add(OperatedMachine.create(number, folder, archive, ports));
+            machines.add(OperatedMachine.create(number, directory, archive, ports));
         }
         shell(OperatingPage.certificates("IP:127.0.0.2,IP:127.0.0.3,IP:127.0.0.4,IP:127.0.0.5"));
         shell("echo secret >password");
@@ -64,10 +64,10 @@ final class DocumentedOperationsFaultIT {
     }
 
     private void shell(String command) throws IOException, InterruptedException {
-        Path output = folder.resolve("output");
+        Path output = directory.resolve("output");
         int code =
                 new ProcessBuilder("sh", "-e", "-c", command)
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(output.toFile())
                         .start()
@@ -84,7 +84,7 @@ final class DocumentedOperationsFaultIT {
         OperatedMachine machine = db(number);
         machine.run(page.block("install"));
         for (String file : List.of("node.pem", "node.key", "ca.pem", "password")) {
-            Files.copy(folder.resolve(file), machine.file("/etc/nextval/" + file));
+            Files.copy(directory.resolve(file), machine.file("/etc/nextval/" + file));
         }
         String settings =
                 page.block("settings")

@@ -47,8 +47,8 @@ class DocumentedTestsTest {
 
     private static Map<String, String> testSources() throws IOException {
         Map<String, String> sources = new LinkedHashMap<>();
-        for (String folder : List.of("sql", "jdbc-driver", "backend", "examples")) {
-            try (Stream<Path> files = Files.walk(root().resolve(folder))) {
+        for (String directory : List.of("sql", "jdbc-driver", "backend", "examples")) {
+            try (Stream<Path> files = Files.walk(root().resolve(directory))) {
                 for (Path file : files.filter(DocumentedTestsTest::isTestSource).toList()) {
                     String name = file.getFileName().toString().replace(".java", "");
                     sources.merge(name, Files.readString(file), String::concat);

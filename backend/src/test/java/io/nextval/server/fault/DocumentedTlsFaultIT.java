@@ -3,8 +3,8 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.NextvalScript;
-import io.nextval.server.harness.NodeAddress;
+import io.nextval.testkit.NextvalScript;
+import io.nextval.testkit.NodeAddress;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class DocumentedTlsFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String PORT = "7650";
 
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private static List<String> commands() throws IOException {
         String page = Files.readString(PAGE);
@@ -38,8 +38,8 @@ class DocumentedTlsFaultIT {
     void setUpAServerAndAClientThatChecksIt() throws Exception {
         List<String> commands = commands();
         assertThat(commands).hasSize(5);
-        NodeAddress address = NodeAddress.create("n1", folder);
-        NextvalScript shell = NextvalScript.create(folder, address);
+        NodeAddress address = NodeAddress.create("n1", directory);
+        NextvalScript shell = NextvalScript.create(directory, address);
         for (String command : commands.subList(0, 3)) {
             assertThat(shell.run(command, LIMIT)).as(command).isZero();
         }

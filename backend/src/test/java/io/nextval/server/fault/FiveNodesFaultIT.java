@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Distribution;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Voters;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Voters;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Clusters.Refusal;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Clusters.Refusal;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,7 +121,7 @@ class FormationFaultIT {
         TestCluster cluster = clusters.prepare(2);
         NodeProcess first = cluster.nodes().get(0);
         NodeAddress second = cluster.nodes().get(1).address();
-        NodeAddress unknown = NodeAddress.create("n3", clusters.newFolder());
+        NodeAddress unknown = NodeAddress.create("n3", clusters.newDirectory());
         first.start();
 
         NodeProcess other =

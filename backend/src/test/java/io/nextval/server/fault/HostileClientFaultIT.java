@@ -3,13 +3,13 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.HostileClients;
-import io.nextval.server.harness.Hostility;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.WireClient;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.HostileClients;
+import io.nextval.testkit.Hostility;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.WireClient;
 import io.nextval.wire.Authenticate;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
@@ -55,7 +55,7 @@ class HostileClientFaultIT {
     private long last;
 
     private TestCluster start() throws IOException {
-        Path password = clusters.newFolder().resolve("password");
+        Path password = clusters.newDirectory().resolve("password");
         Files.writeString(password, PASSWORD + "\n");
         TestCluster cluster =
                 clusters.prepare(1, "--auth=scram", "--superuser_password_file=" + password);

@@ -2,16 +2,16 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Outcome;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Outcome;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -3,14 +3,14 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Distribution;
-import io.nextval.server.harness.Health;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Health;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -56,13 +56,13 @@ class MemoryFaultIT {
     private static final long MIB = 1 << 20;
 
     @RegisterExtension final Clusters clusters = new Clusters();
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     private final SplittableRandom random = new SplittableRandom(Seed.next("MemoryFaultIT"));
 
     @Test
     void aUserWithOnlyUsageIsRefusedAtTheBudgetAndEverythingElseGoesOn() throws Exception {
-        Path password = Files.writeString(folder.resolve("password"), PASSWORD);
+        Path password = Files.writeString(directory.resolve("password"), PASSWORD);
         TestCluster cluster =
                 clusters.prepare(
                         3,

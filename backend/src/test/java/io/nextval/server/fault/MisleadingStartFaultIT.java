@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Clusters.Refusal;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Clusters.Refusal;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class MisleadingStartFaultIT {
     void aDirectoryOfAnEarlierClusterIsRefusedBesideARunningCluster() throws Exception {
         TestCluster cluster = clusters.start(3);
         cluster.killAll();
-        Path earlier = clusters.newFolder();
+        Path earlier = clusters.newDirectory();
         for (NodeProcess node : cluster.nodes()) {
             Files.move(node.address().data(), earlier.resolve(node.id()));
         }
@@ -67,7 +67,7 @@ class MisleadingStartFaultIT {
 
     @Test
     void aRefusedSecondOpenInTheSameJvmKeepsTheDirectoryLocked() throws Exception {
-        NodeAddress other = NodeAddress.create("embedded", clusters.newFolder());
+        NodeAddress other = NodeAddress.create("embedded", clusters.newDirectory());
         try (Connection open = embedded(other.data())) {
             NodeConfig second =
                     new NodeConfig("embedded", link(other.data()), ANY, null, ANY, ANY, Map.of());
@@ -81,7 +81,7 @@ class MisleadingStartFaultIT {
 
     @Test
     void aSymlinkToAnOpenEmbeddedDirectorySharesItsNode() throws Exception {
-        Path parent = clusters.newFolder();
+        Path parent = clusters.newDirectory();
         NodeAddress other = NodeAddress.create("embedded", parent);
         String linked = "jdbc:nextval:embedded:" + link(parent) + "/embedded";
         try (Connection open = DriverManager.getConnection(linked)) {
@@ -95,7 +95,7 @@ class MisleadingStartFaultIT {
 
     @Test
     void aDirectoryWhoseLockFileWasDeletedIsStillInUse() throws Exception {
-        NodeAddress other = NodeAddress.create("embedded", clusters.newFolder());
+        NodeAddress other = NodeAddress.create("embedded", clusters.newDirectory());
         try (Connection open = embedded(other.data())) {
             Files.delete(other.data().resolve("lock"));
 
@@ -109,7 +109,7 @@ class MisleadingStartFaultIT {
     }
 
     private Path link(Path target) throws IOException {
-        return Files.createSymbolicLink(clusters.newFolder().resolve("link"), target);
+        return Files.createSymbolicLink(clusters.newDirectory().resolve("link"), target);
     }
 
     private void assertInUse(NodeAddress secondJvm) {

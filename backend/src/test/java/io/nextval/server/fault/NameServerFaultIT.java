@@ -3,12 +3,12 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Health;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.SteadyCaller;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Health;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.SteadyCaller;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,9 +38,9 @@ final class NameServerFaultIT {
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    private final Path folder = clusters.newFolder();
-    private final Path hosts = folder.resolve("hosts");
-    private final Path nextHosts = folder.resolve("hosts.new");
+    private final Path directory = clusters.newDirectory();
+    private final Path hosts = directory.resolve("hosts");
+    private final Path nextHosts = directory.resolve("hosts.new");
 
     @Test
     void aNameServerThatNeverAnswersForADeadNodeHoldsUpNobody() throws Exception {
@@ -81,7 +81,7 @@ final class NameServerFaultIT {
                 Stream.concat(Stream.of(jvmOptions), Stream.of("-Djdk.net.hosts.file=" + hosts))
                         .toArray(String[]::new);
         List<NodeAddress> all =
-                Stream.of("n1", "n2", "n3").map(id -> NodeAddress.create(id, folder)).toList();
+                Stream.of("n1", "n2", "n3").map(id -> NodeAddress.create(id, directory)).toList();
         List<NodeProcess> nodes =
                 all.stream()
                         .map(each -> clusters.launch(each, arguments(each, all), options))

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Health;
-import io.nextval.server.harness.NextvalScript;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Health;
+import io.nextval.testkit.NextvalScript;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 import io.nextval.wire.GroupInfo;
 
 import org.junit.jupiter.api.Tag;
@@ -78,7 +78,7 @@ class NoQuorumFaultIT {
 
     private String status(TestCluster cluster) throws IOException, InterruptedException {
         String line = "nextval status '" + cluster.url() + "'; echo exit code $?";
-        return NextvalScript.create(clusters.newFolder(), cluster.nodes().get(0).address())
+        return NextvalScript.create(clusters.newDirectory(), cluster.nodes().get(0).address())
                 .output("status", line);
     }
 

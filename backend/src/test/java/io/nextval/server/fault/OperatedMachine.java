@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One of the machines that docs/operating.md speaks of: a folder for its files and an address of
+ * One of the machines that docs/operating.md speaks of: a directory for its files and an address of
  * the loopback network, {@code 127.0.0.2} for {@code db2}. What the page writes is translated to
  * these. Its ports are the same on all machines.
  */
@@ -37,9 +37,9 @@ final class OperatedMachine implements AutoCloseable {
      *
      * @param ports for clients, nodes and health
      */
-    static OperatedMachine create(int number, Path folder, Path archive, List<Integer> ports)
+    static OperatedMachine create(int number, Path directory, Path archive, List<Integer> ports)
             throws IOException {
-        Path root = folder.resolve("db" + number);
+        Path root = directory.resolve("db" + number);
         for (String each : List.of("opt", "etc/systemd/system", "usr/local/bin", "tools")) {
             Files.createDirectories(root.resolve(each));
         }
@@ -147,6 +147,7 @@ final class OperatedMachine implements AutoCloseable {
     @Override
     public void close() throws IOException {
         kill();
-        Files.deleteIfExists(file("/opt/nextval-0.1.0/lib")); // it leads out of the test's folder
+        Files.deleteIfExists(
+                file("/opt/nextval-0.2.0/lib")); // it leads out of the test's directory
     }
 }

@@ -45,9 +45,11 @@ final class OperatingPageTest {
                         .map((MatchResult row) -> row.group(1))
                         .toList();
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(MODULE.resolve("src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                sources.append(JOINED.matcher(Files.readString(file)).replaceAll(""));
+        for (String module : List.of("state-machine", "server", "cli")) {
+            try (Stream<Path> files = Files.walk(MODULE.resolve(module + "/src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    sources.append(JOINED.matcher(Files.readString(file)).replaceAll(""));
+                }
             }
         }
         assertThat(messages).hasSizeGreaterThan(5).allMatch(each -> sources.indexOf(each) >= 0);
@@ -61,13 +63,13 @@ final class OperatingPageTest {
     }
 
     @Test
-    void systemdUnderstandsTheUnit(@TempDir Path folder) throws Exception {
+    void systemdUnderstandsTheUnit(@TempDir Path directory) throws Exception {
         Path analyze = Path.of("/usr/bin/systemd-analyze");
         assumeTrue(Files.isExecutable(analyze), "there is no systemd here");
         String program = value("ExecStart").split(" ", 2)[0];
         Path unit =
                 Files.writeString(
-                        folder.resolve("nextval.service"),
+                        directory.resolve("nextval.service"),
                         Files.readString(UNIT).replace(program, analyze.toString()));
         List<String> command = new ArrayList<>(List.of(analyze.toString(), "--man=no", "verify"));
         command.add(unit.toString());

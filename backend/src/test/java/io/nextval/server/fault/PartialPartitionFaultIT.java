@@ -3,13 +3,13 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Link;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Link;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

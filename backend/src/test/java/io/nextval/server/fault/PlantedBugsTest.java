@@ -47,7 +47,13 @@ class PlantedBugsTest {
         String[] name = lines.get(0).substring(TEST.length()).split("#", -1);
 
         List<Path> declaring = new ArrayList<>();
-        for (String module : List.of("backend", "jdbc-driver")) {
+        for (String module :
+                List.of(
+                        "backend",
+                        "backend/state-machine",
+                        "backend/server",
+                        "backend/cli",
+                        "jdbc-driver")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
                 for (Path file : files.filter(f -> f.endsWith(name[0] + ".java")).toList()) {
                     if (Files.readString(file).contains("void " + name[1] + "(")) {

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class PostgresFaultIT {
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void aFailoverIsAPauseForPsql() throws Exception {
@@ -51,9 +51,9 @@ class PostgresFaultIT {
                 cluster.nodes().stream().filter(n -> !n.equals(leader)).findFirst().orElseThrow();
         Path script =
                 Files.write(
-                        folder.resolve("draw.sql"),
+                        directory.resolve("draw.sql"),
                         Collections.nCopies(NUMBERS, "SELECT nextval('orders');"));
-        Path output = folder.resolve("numbers");
+        Path output = directory.resolve("numbers");
         Process psql =
                 new ProcessBuilder(
                                 PSQL.toString(),

@@ -3,10 +3,10 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +34,7 @@ class QuietLogFaultIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void startsRestartsAndStopsWithoutAWarningWhileAnApplicationWaits(int size) throws IOException {
-        Path password = Files.writeString(clusters.newFolder().resolve("password"), "secret");
+        Path password = Files.writeString(clusters.newDirectory().resolve("password"), "secret");
         TestCluster cluster =
                 clusters.prepare(size, "--auth=scram", "--superuser_password_file=" + password);
         String url = cluster.url() + "?user=nextval&password=secret";

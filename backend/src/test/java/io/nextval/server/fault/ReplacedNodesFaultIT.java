@@ -2,18 +2,18 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Operation;
-import io.nextval.server.history.Outcome;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Operation;
+import io.nextval.testkit.history.Outcome;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,10 +56,10 @@ class ReplacedNodesFaultIT {
                 assertThat(node.kill()).isEqualTo(KILL_NINE);
                 Sql.execute(urlWithout(cluster, node), "ALTER CLUSTER REMOVE NODE " + node.id());
                 NodeAddress empty =
-                        node.address().withData(clusters.newFolder().resolve(node.id()));
+                        node.address().withData(clusters.newDirectory().resolve(node.id()));
                 cluster.join(empty);
                 cluster.awaitMembers(3);
-                recorder.fired(node.id() + " replaced", "its folder is " + empty.data());
+                recorder.fired(node.id() + " replaced", "its directory is " + empty.data());
             }
             workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
             workload.stop();
@@ -85,7 +85,7 @@ class ReplacedNodesFaultIT {
                 new Workload("caller", cluster.url(), SEQUENCES, CALLERS, seed, recorder)) {
             for (String id : joining) {
                 workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
-                cluster.join(NodeAddress.create(id, clusters.newFolder()));
+                cluster.join(NodeAddress.create(id, clusters.newDirectory()));
                 recorder.fired(id + " joined", "it answers");
             }
             cluster.awaitMembers(5);

@@ -2,12 +2,12 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.WireClient;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.WireClient;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 

@@ -3,8 +3,8 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.TestCluster;
 
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,14 +3,14 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NextvalScript;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NextvalScript;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,9 +37,9 @@ class StatusFaultIT {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         cluster.awaitLeadersWhereTheyBelong();
-        Path folder = clusters.newFolder();
+        Path directory = clusters.newDirectory();
         NodeProcess first = cluster.nodes().get(0);
-        NextvalScript script = NextvalScript.create(folder, first.address());
+        NextvalScript script = NextvalScript.create(directory, first.address());
         HistoryRecorder recorder =
                 new HistoryRecorder(1, List.of(SequenceRule.ascending("orders")));
         try (Workload load = new Workload("load", cluster.url(), ORDERS, 8, 1, recorder)) {
@@ -59,7 +59,7 @@ class StatusFaultIT {
                     .hasLineCount(2);
 
             // It is asked by the address of one node alone, which dies.
-            Path seen = folder.resolve("seen");
+            Path seen = directory.resolve("seen");
             Process watch =
                     script.start(
                             "exec nextval status --watch 0.5 --format=json "

@@ -1,10 +1,10 @@
 package io.nextval.server.fault;
 
-import io.nextval.server.harness.GroupClient;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.WireClient;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Range;
+import io.nextval.testkit.GroupClient;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.WireClient;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Range;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;

@@ -9,15 +9,15 @@ import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.Tls;
 import io.nextval.client.tls.TlsSettings;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +44,7 @@ class TlsFaultIT {
     private static final byte[] PREFACE = "NXVR\1".getBytes(StandardCharsets.US_ASCII);
 
     @RegisterExtension final Clusters clusters = new Clusters();
-    @TempDir Path folder;
+    @TempDir Path directory;
 
     static List<String> arguments(Issued own, Path ca) {
         return List.of(
@@ -56,7 +56,7 @@ class TlsFaultIT {
 
     @Test
     void servesNumbersWhileANodeIsKilledAndLetsNoIntruderIn() throws Exception {
-        TestAuthority authority = new TestAuthority(folder, "ca");
+        TestAuthority authority = new TestAuthority(directory, "ca");
         Issued own = authority.issue("node", NAMES);
         TestCluster cluster =
                 clusters.start(3, arguments(own, authority.cert()).toArray(new String[0]));
@@ -93,7 +93,7 @@ class TlsFaultIT {
     private void assertNoIntruder(NodeProcess node, TestAuthority authority) throws IOException {
         Path root = authority.cert();
         Issued client = authority.issue("alice", "");
-        Issued foreign = new TestAuthority(folder, "others").issue("foreign", NAMES);
+        Issued foreign = new TestAuthority(directory, "others").issue("foreign", NAMES);
         assertRefused(node, "127.0.0.1", settings(root, null), "it has no certificate");
         assertRefused(node, "127.0.0.1", settings(root, foreign), "was not signed by tls_ca");
         assertRefused(node, "127.0.0.1", settings(root, client), "CN=alice");
@@ -155,10 +155,10 @@ class TlsFaultIT {
 
     @Test
     void bothNodesSayWhyTheyDoNotFindTogether() {
-        TestAuthority authority = new TestAuthority(folder, "ca");
-        TestAuthority others = new TestAuthority(folder, "others");
+        TestAuthority authority = new TestAuthority(directory, "ca");
+        TestAuthority others = new TestAuthority(directory, "others");
         List<NodeAddress> addresses =
-                List.of(NodeAddress.create("n1", folder), NodeAddress.create("n2", folder));
+                List.of(NodeAddress.create("n1", directory), NodeAddress.create("n2", directory));
         NodeProcess good =
                 launch(addresses, 0, arguments(authority.issue("good", NAMES), authority.cert()));
         NodeProcess foreign =

@@ -3,18 +3,18 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Distribution;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Outcome;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Outcome;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -130,9 +130,9 @@ class UpgradeFaultIT {
                     return true;
                 });
         assertThat(node.awaitExit(LIMIT)).as(node.tail(20)).isZero();
-        NodeAddress empty = node.address().withData(clusters.newFolder().resolve(node.id()));
+        NodeAddress empty = node.address().withData(clusters.newDirectory().resolve(node.id()));
         cluster.join(empty);
         cluster.awaitMembers(3);
-        recorder.fired(node.id() + " replaced", "its folder is " + empty.data());
+        recorder.fired(node.id() + " replaced", "its directory is " + empty.data());
     }
 }

@@ -2,9 +2,9 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.history.HistoryChecker;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Report;
+import io.nextval.testkit.history.HistoryChecker;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Report;
 
 /** Prints and asserts a history's verdict. */
 final class Verdicts {

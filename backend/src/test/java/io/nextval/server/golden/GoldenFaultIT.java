@@ -1,7 +1,9 @@
 package io.nextval.server.golden;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.golden.GoldenFile;
+import io.nextval.testkit.golden.GoldenRunner;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

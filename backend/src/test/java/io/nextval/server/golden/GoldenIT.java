@@ -2,7 +2,10 @@ package io.nextval.server.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Waits;
+import io.nextval.testkit.Waits;
+import io.nextval.testkit.golden.GoldenCase;
+import io.nextval.testkit.golden.GoldenFile;
+import io.nextval.testkit.golden.GoldenRunner;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -2,6 +2,9 @@ package io.nextval.server.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.golden.GoldenRunner;
+import io.nextval.testkit.golden.PrivilegeMatrix;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,10 +25,10 @@ class PrivilegeMatrixIT {
     void eachStatementIsAllowedWithThePrivilegesThatTheTableSays()
             throws SQLException, IOException {
         List<PrivilegeMatrix.Cell> cells =
-                PrivilegeMatrix.run(GoldenRunner.FOLDER, GoldenRunner.target(URL));
+                PrivilegeMatrix.run(GoldenRunner.DIRECTORY, GoldenRunner.target(URL));
         if (Boolean.getBoolean("nextval.golden.write")) {
-            Path file = GoldenRunner.FOLDER.resolve("privileges.txt");
-            Files.writeString(file, PrivilegeMatrix.rewritten(GoldenRunner.FOLDER, cells));
+            Path file = GoldenRunner.DIRECTORY.resolve("privileges.txt");
+            Files.writeString(file, PrivilegeMatrix.rewritten(GoldenRunner.DIRECTORY, cells));
             return;
         }
 

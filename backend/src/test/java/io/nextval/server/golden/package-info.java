@@ -40,7 +40,7 @@
  * <pre>
  * \postgres SQL   PostgreSQL has other words for the same: these
  * \differs WHY    the outcome is another one on purpose
- * \only WHY       PostgreSQL has nothing like it, or the outcome can not be compared
+ * \only WHY       PostgreSQL has nothing like it, or the outcome cannot be compared
  * </pre>
  *
  * <p>Each file begins on a server without sequences and with new connections. With {@code

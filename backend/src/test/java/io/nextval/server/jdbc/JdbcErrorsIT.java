@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
-import io.nextval.server.harness.ClientRelay;
-import io.nextval.server.harness.Waits;
+import io.nextval.testkit.ClientRelay;
+import io.nextval.testkit.Waits;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

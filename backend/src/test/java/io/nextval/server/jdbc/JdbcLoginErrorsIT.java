@@ -12,8 +12,8 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
-import io.nextval.server.harness.Waits;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,14 +46,14 @@ class JdbcLoginErrorsIT {
     private static Connection boss;
 
     @BeforeAll
-    static void startNode(@TempDir Path folder) throws Exception {
+    static void startNode(@TempDir Path directory) throws Exception {
         HostPort any = new HostPort("127.0.0.1", 0);
-        Path password = Files.writeString(folder.resolve("password"), "top secret\n");
+        Path password = Files.writeString(directory.resolve("password"), "top secret\n");
         SecurityConfig security =
                 new SecurityConfig(Auth.SCRAM, "boss", password, false, TlsConfig.OFF);
         node =
                 Node.start(
-                        new NodeConfig("n1", folder.resolve("n1"), any, null, any, any, Map.of())
+                        new NodeConfig("n1", directory.resolve("n1"), any, null, any, any, Map.of())
                                 .with(security));
         assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
         boss = DriverManager.getConnection(url(), "boss", "top secret");

@@ -3,7 +3,7 @@ package io.nextval.server.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Sql;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

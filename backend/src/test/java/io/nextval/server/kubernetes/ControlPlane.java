@@ -2,8 +2,8 @@ package io.nextval.server.kubernetes;
 
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.Leftovers;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.Leftovers;
 
 import org.yaml.snakeyaml.Yaml;
 
@@ -28,26 +28,26 @@ final class ControlPlane implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final int proxyPort = FreePorts.next();
     private final Path programs;
-    private final Path folder;
+    private final Path directory;
 
     /**
-     * @param programs the folder with etcd, kubectl and the servers
-     * @param folder has {@code ca.pem}, and {@code node.pem} and {@code node.key} for 127.0.0.1
+     * @param programs the directory with etcd, kubectl and the servers
+     * @param directory has {@code ca.pem}, and {@code node.pem} and {@code node.key} for 127.0.0.1
      */
-    ControlPlane(Path programs, Path folder) {
+    ControlPlane(Path programs, Path directory) {
         this.programs = programs;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     /** The file that leads kubectl here. */
     Path config() {
-        return folder.resolve("kubeconfig");
+        return directory.resolve("kubeconfig");
     }
 
     void start() throws IOException {
         int port = FreePorts.next();
         String token = UUID.randomUUID().toString();
-        Files.writeString(folder.resolve("tokens"), token + ",admin,1,system:masters\n");
+        Files.writeString(directory.resolve("tokens"), token + ",admin,1,system:masters\n");
         Files.writeString(
                 config(),
                 """
@@ -107,9 +107,9 @@ final class ControlPlane implements AutoCloseable {
         command.addAll(List.of(arguments));
         Process process =
                 new ProcessBuilder(command)
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve(program + ".log").toFile())
+                        .redirectOutput(directory.resolve(program + ".log").toFile())
                         .start();
         Leftovers.watch(process);
         processes.add(process);

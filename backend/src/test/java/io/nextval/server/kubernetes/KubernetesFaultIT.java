@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.fault.OperatingPage;
-import io.nextval.server.harness.ClientProcess;
-import io.nextval.server.harness.Distribution;
-import io.nextval.server.harness.Leftovers;
+import io.nextval.testkit.ClientProcess;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Leftovers;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +50,7 @@ final class KubernetesFaultIT {
                     + " rollingUpdate: {partition: 0}}}'";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final Queue<Long> roundMillis = new ConcurrentLinkedQueue<>();
     private OperatingPage page;
@@ -60,16 +60,16 @@ final class KubernetesFaultIT {
     @BeforeEach
     void prepare() throws Exception {
         page = OperatingPage.read("kubernetes");
-        api = new ControlPlane(Path.of(System.getProperty(PROGRAMS)), folder);
-        pods = new Pods(api, folder);
-        Path docker = Files.createDirectories(folder.resolve("backend/docker"));
+        api = new ControlPlane(Path.of(System.getProperty(PROGRAMS)), directory);
+        pods = new Pods(api, directory);
+        Path docker = Files.createDirectories(directory.resolve("backend/docker"));
         for (String file : List.of("kubernetes.yaml", "rollout")) {
             Files.copy(
                     Pod.DOCKER.resolve(file),
                     docker.resolve(file),
                     StandardCopyOption.COPY_ATTRIBUTES);
         }
-        Files.writeString(folder.resolve("password"), PASSWORD + "\n");
+        Files.writeString(directory.resolve("password"), PASSWORD + "\n");
         String names = "DNS:nextval,DNS:*.nextval-nodes.default.svc.cluster.local";
         assertThat(start(OperatingPage.certificates(names)).waitFor()).isZero();
         api.start();
@@ -141,7 +141,7 @@ final class KubernetesFaultIT {
             upgrade.descendants().forEach(ProcessHandle::destroyForcibly);
             upgrade.destroyForcibly();
         }
-        assertThat(upgrade.exitValue()).as(Files.readString(folder.resolve("output"))).isZero();
+        assertThat(upgrade.exitValue()).as(Files.readString(directory.resolve("output"))).isZero();
         assertThat(pods.made()).isEqualTo(made);
         assertThat(pods.ready()).isEqualTo(3);
     }
@@ -168,11 +168,13 @@ final class KubernetesFaultIT {
     private void awaitNumbers(ClientProcess application) {
         int rounds = roundMillis.size() + 2;
         tendUntil("numbers", () -> roundMillis.size() >= rounds || !application.alive());
-        assertThat(application.alive()).as("the application runs; logs are in %s", folder).isTrue();
+        assertThat(application.alive())
+                .as("the application runs; logs are in %s", directory)
+                .isTrue();
     }
 
     private void tendUntil(String what, Callable<Boolean> done) {
-        await(what + "; logs are in " + folder)
+        await(what + "; logs are in " + directory)
                 .atMost(Duration.ofMinutes(4))
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(250))
@@ -187,7 +189,7 @@ final class KubernetesFaultIT {
         return "jdbc:nextval://"
                 + pods.service()
                 + "/public?user=nextval&connectTimeout=30000&tlsRootCert="
-                + folder.resolve("ca.pem");
+                + directory.resolve("ca.pem");
     }
 
     /** Returns what the commands print, and fails if one of them does. */
@@ -199,7 +201,7 @@ final class KubernetesFaultIT {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
             shell.destroyForcibly();
         }
-        String output = Files.readString(folder.resolve("output"));
+        String output = Files.readString(directory.resolve("output"));
         assertThat(shell.exitValue()).as("%s\n%s", commands, output).isZero();
         return output;
     }
@@ -207,12 +209,12 @@ final class KubernetesFaultIT {
     private Process start(String commands) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder("sh", "-e", "-c", commands)
-                        .directory(folder.toFile())
+                        .directory(directory.toFile())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("output").toFile());
+                        .redirectOutput(directory.resolve("output").toFile());
         Map<String, String> environment = builder.environment();
         environment.putAll(pods.environment());
-        environment.put("HOME", folder.toString());
+        environment.put("HOME", directory.toString());
         environment.put("KUBECONFIG", api.config().toString());
         environment.put("NEXTVAL_URL", url());
         environment.put("NEXTVAL_PASSWORD", PASSWORD);
@@ -221,7 +223,7 @@ final class KubernetesFaultIT {
                 String.join(
                         ":",
                         System.getProperty(PROGRAMS),
-                        Distribution.find().folder() + "/bin",
+                        Distribution.find().directory() + "/bin",
                         System.getenv("PATH")));
         Process shell = builder.start();
         Leftovers.watch(shell);

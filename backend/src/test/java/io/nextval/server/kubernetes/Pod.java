@@ -1,10 +1,10 @@
 package io.nextval.server.kubernetes;
 
 import io.nextval.server.fault.OperatingPage;
-import io.nextval.server.harness.Distribution;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.Health;
-import io.nextval.server.harness.Leftovers;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.Health;
+import io.nextval.testkit.Leftovers;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,7 @@ final class Pod {
     private boolean toldToStop;
 
     /**
-     * @param mounts the folder that stands for each path in the container
+     * @param mounts the directory that stands for each path in the container
      * @param environment what every program in the cluster has
      */
     Pod(
@@ -52,29 +52,29 @@ final class Pod {
             String address,
             Map<String, Path> mounts,
             Map<String, String> environment,
-            Path folder)
+            Path directory)
             throws IOException {
         this.manifest = manifest;
         this.address = address;
         translation.put("0.0.0.0", address);
         mounts.forEach((path, here) -> translation.put(path, here.toString()));
         String name = manifest.text("metadata.name");
-        Path settings = folder.resolve(address + ".properties");
+        Path settings = directory.resolve(address + ".properties");
         Files.writeString(
                 settings, translate(Files.readString(DOCKER.resolve("container.properties"))));
         builder =
-                new ProcessBuilder(Distribution.find().folder() + "/bin/nextval", "server")
+                new ProcessBuilder(Distribution.find().directory() + "/bin/nextval", "server")
                         .redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(
-                                        folder.resolve(name + ".log").toFile()));
+                                        directory.resolve(name + ".log").toFile()));
         builder.environment().putAll(environment);
         builder.environment().put("NEXTVAL_CONFIG", settings.toString());
         manifest.variables(name)
                 .forEach((key, value) -> builder.environment().put(key, translate(value)));
     }
 
-    /** The text with the ports, address and folders that the pod has on this machine. */
+    /** The text with the ports, address and directories that the pod has on this machine. */
     private String translate(String text) {
         String any =
                 translation.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|"));

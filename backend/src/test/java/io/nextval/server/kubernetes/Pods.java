@@ -1,6 +1,6 @@
 package io.nextval.server.kubernetes;
 
-import io.nextval.server.harness.PortForwarder;
+import io.nextval.testkit.PortForwarder;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -26,7 +26,7 @@ final class Pods implements AutoCloseable {
     private static final String DELETED = "metadata.deletionTimestamp";
 
     private final ControlPlane api;
-    private final Path folder;
+    private final Path directory;
     private final Map<String, Pod> byUid = new HashMap<>();
     private final Set<String> readyAddresses = new ConcurrentSkipListSet<>();
     private final Set<String> broken = new HashSet<>();
@@ -34,9 +34,9 @@ final class Pods implements AutoCloseable {
     private final PortForwarder service;
     private int made;
 
-    Pods(ControlPlane api, Path folder) throws IOException {
+    Pods(ControlPlane api, Path directory) throws IOException {
         this.api = api;
-        this.folder = folder;
+        this.directory = directory;
         this.service = new PortForwarder(this::connectToNext);
     }
 
@@ -47,7 +47,7 @@ final class Pods implements AutoCloseable {
 
     /** The option by which a JVM knows the names of this cluster, and no others. */
     String names() {
-        return "-Djdk.net.hosts.file=" + folder.resolve("hosts");
+        return "-Djdk.net.hosts.file=" + directory.resolve("hosts");
     }
 
     /** For the commands of the distribution. */
@@ -123,7 +123,7 @@ final class Pods implements AutoCloseable {
                 if (claims.isEmpty() || claims.get(0).has(DELETED)) {
                     return;
                 }
-                Path disk = folder.resolve(claims.get(0).text("metadata.uid"));
+                Path disk = directory.resolve(claims.get(0).text("metadata.uid"));
                 mounts.put(mount.text("mountPath"), Files.createDirectories(disk));
             }
         }
@@ -135,12 +135,12 @@ final class Pods implements AutoCloseable {
         made++;
         byUid.put(
                 wanted.text("metadata.uid"),
-                new Pod(wanted, "127.0.2." + made, mounts, environment(), folder));
+                new Pod(wanted, "127.0.2." + made, mounts, environment(), directory));
         publishNames();
     }
 
     private Path secret(String name) throws IOException, InterruptedException {
-        Path files = Files.createTempDirectory(folder, "secret");
+        Path files = Files.createTempDirectory(directory, "secret");
         Map<?, ?> data = (Map<?, ?>) api.get("/secrets/" + name).at("data").content();
         for (Map.Entry<?, ?> file : data.entrySet()) {
             Path written =
@@ -176,8 +176,8 @@ final class Pods implements AutoCloseable {
         StringBuilder hosts = new StringBuilder("127.0.0.1 localhost nextval\n");
         byUid.values().forEach(pod -> hosts.append(pod.address() + " " + pod.hostName() + "\n"));
         Files.move(
-                Files.writeString(folder.resolve("hosts.new"), hosts),
-                folder.resolve("hosts"),
+                Files.writeString(directory.resolve("hosts.new"), hosts),
+                directory.resolve("hosts"),
                 StandardCopyOption.ATOMIC_MOVE);
     }
 

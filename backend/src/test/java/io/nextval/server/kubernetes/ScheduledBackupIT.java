@@ -9,8 +9,8 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
-import io.nextval.server.harness.Distribution;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.Distribution;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ final class ScheduledBackupIT {
                 bin.resolve("nextval-backup"),
                 StandardCopyOption.COPY_ATTRIBUTES);
         Files.createSymbolicLink(
-                bin.resolve("nextval"), Distribution.find().folder().resolve("bin/nextval"));
+                bin.resolve("nextval"), Distribution.find().directory().resolve("bin/nextval"));
     }
 
     private static List<String> unit(String name) throws IOException {

@@ -10,10 +10,10 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.TlsConfig;
-import io.nextval.server.harness.AuditLines;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.ScramTalk;
-import io.nextval.server.harness.WireClient;
+import io.nextval.server.fixtures.AuditLines;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.ScramTalk;
+import io.nextval.testkit.WireClient;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
@@ -59,11 +59,11 @@ final class LoginIT {
     private final AuditLines audit = new AuditLines();
     private @Nullable Node running;
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private Node start(@Nullable Path passwordFile) throws InterruptedException {
         NodeConfig config =
-                new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of())
+                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of())
                         .with(
                                 new SecurityConfig(
                                         Auth.SCRAM, "boss", passwordFile, false, TlsConfig.OFF));
@@ -82,7 +82,7 @@ final class LoginIT {
     }
 
     private Path passwordFile(String content) throws IOException {
-        return Files.writeString(folder.resolve("password"), content);
+        return Files.writeString(directory.resolve("password"), content);
     }
 
     private static Connection connect(Node node, String user, String password) throws SQLException {
@@ -99,7 +99,7 @@ final class LoginIT {
     }
 
     private Frame login(Node node, String user, String password) throws IOException {
-        NodeAddress address = new NodeAddress("n1", folder, node.clientAddress().port(), 0, 0);
+        NodeAddress address = new NodeAddress("n1", directory, node.clientAddress().port(), 0, 0);
         try (WireClient client = WireClient.raw(address, LIMIT)) {
             return client.login(user, password);
         }
@@ -161,7 +161,7 @@ final class LoginIT {
 
     private void assertStops(String user, String password, String why) throws Exception {
         NodeConfig config =
-                new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of())
+                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of())
                         .with(
                                 new SecurityConfig(
                                         Auth.SCRAM,
@@ -246,7 +246,7 @@ final class LoginIT {
         try (Connection boss = connect(node, "boss", "secret")) {
             execute(boss, "CREATE USER eve PASSWORD 'guess'");
         }
-        NodeAddress address = new NodeAddress("n1", folder, node.clientAddress().port(), 0, 0);
+        NodeAddress address = new NodeAddress("n1", directory, node.clientAddress().port(), 0, 0);
         try (WireClient boss = WireClient.raw(address, LIMIT);
                 WireClient eve = WireClient.raw(address, LIMIT)) {
             assertThat(boss.login("boss", "secret")).isInstanceOf(Welcome.class);
@@ -269,7 +269,7 @@ final class LoginIT {
     @Test
     void registersNoClientForAUserThatWasDropped() throws Exception {
         Node node = start(passwordFile("secret"));
-        NodeAddress address = new NodeAddress("n1", folder, node.clientAddress().port(), 0, 0);
+        NodeAddress address = new NodeAddress("n1", directory, node.clientAddress().port(), 0, 0);
         try (Connection boss = connect(node, "boss", "secret");
                 WireClient eve = WireClient.raw(address, LIMIT)) {
             execute(boss, "CREATE USER eve PASSWORD 'guess'");

@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
-import io.nextval.server.observe.CallKind;
-import io.nextval.server.observe.CallOutcome;
-import io.nextval.server.observe.Meters;
-import io.nextval.server.observe.Sample;
+import io.nextval.server.monitoring.instruments.CallKind;
+import io.nextval.server.monitoring.instruments.CallOutcome;
+import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.monitoring.instruments.Sample;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,12 +28,12 @@ class MetersIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final int DRAWN = 20;
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void countsNumbersAndCallsAndTimesThem() throws SQLException, InterruptedException {
         NodeConfig config =
-                new NodeConfig("n1", folder.resolve("n1"), ANY, null, ANY, ANY, Map.of());
+                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of());
         try (Node node = Node.start(config)) {
             assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
             Meters meters = node.meters();

@@ -2,11 +2,11 @@ package io.nextval.server.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.history.Report;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.history.Report;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,7 +42,7 @@ class RandomFaultSoak {
                                         * Double.parseDouble(
                                                 System.getProperty("faults.minutes", "5"))));
         System.out.println("random faults: repeat with -Dfaults.seed=" + seed);
-        Equipment equipment = Equipment.detect(clusters.newFolder());
+        Equipment equipment = Equipment.detect(clusters.newDirectory());
 
         SoakReport report = new SoakReport(seed, equipment, run(seed, time, equipment));
 

@@ -1,19 +1,19 @@
 package io.nextval.server.soak;
 
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HealthySpan;
-import io.nextval.server.history.History;
-import io.nextval.server.history.HistoryChecker;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Operation;
-import io.nextval.server.history.Outcome;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
-import io.nextval.server.history.Violation;
 import io.nextval.server.soak.testbed.ReplicaStates;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.server.soak.workloads.Load;
 import io.nextval.server.soak.workloads.Session;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HealthySpan;
+import io.nextval.testkit.history.History;
+import io.nextval.testkit.history.HistoryChecker;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Operation;
+import io.nextval.testkit.history.Outcome;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
+import io.nextval.testkit.history.Violation;
 
 import java.io.IOException;
 import java.sql.SQLException;

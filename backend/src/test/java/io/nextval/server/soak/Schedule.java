@@ -2,10 +2,10 @@ package io.nextval.server.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.history.HistoryRecorder;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.history.HistoryRecorder;
 
 import java.time.Duration;
 import java.time.Instant;

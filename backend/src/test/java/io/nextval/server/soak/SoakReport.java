@@ -1,9 +1,9 @@
 package io.nextval.server.soak;
 
-import io.nextval.server.history.Outcome;
-import io.nextval.server.history.Report;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.testkit.history.Outcome;
+import io.nextval.testkit.history.Report;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * The resolver of the JVM, asked anew for each connection; how long an answer of it is used again
- * is the JVM's setting {@code networkaddress.cache.ttl}. Its lookups can not be given up, so each
+ * is the JVM's setting {@code networkaddress.cache.ttl}. Its lookups cannot be given up, so each
  * has a thread of its own, which all that wait for the same name share: a name server that does not
  * answer costs one thread for each name.
  */

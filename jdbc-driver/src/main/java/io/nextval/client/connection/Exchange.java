@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * One request on its way over one link. It ends once: with a reply, or lost with its link. Whoever
- * takes it out of the link's table ends it, so a late reply can not reach one that was given up.
+ * takes it out of the link's table ends it, so a late reply cannot reach one that was given up.
  */
 public final class Exchange {
     /** Hands out the values of an answer at once, on the thread that reads the link. */
@@ -34,7 +34,7 @@ public final class Exchange {
     /** Who drives this exchange; woken when it ends, when it is overdue, and to read. */
     public volatile Thread waiter;
 
-    /** The waiter is busy elsewhere and can not take the reader role soon. */
+    /** The waiter is busy elsewhere and cannot take the reader role soon. */
     public volatile boolean away;
 
     private final @Nullable Consumer<Frame> listener;

@@ -78,7 +78,7 @@ final class Login {
                 | IllegalArgumentException
                 | AssertionError e) {
             // With assertions enabled, the library asserts what a server has sent.
-            throw new Handshake.Mismatch("can not be logged in to: its login is malformed");
+            throw new Handshake.Mismatch("cannot be logged in to: its login is malformed");
         } finally {
             Arrays.fill(password, '\0');
         }
@@ -146,7 +146,7 @@ final class Login {
             throw new Handshake.Mismatch(
                     (bound
                                     ? "offers no login that is bound to the connection"
-                                    : "can not be logged in to over a connection that the login"
+                                    : "cannot be logged in to over a connection that the login"
                                             + " can be bound to")
                             + "; channelBinding=require wants one");
         }

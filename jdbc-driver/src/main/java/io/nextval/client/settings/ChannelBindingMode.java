@@ -4,7 +4,7 @@ package io.nextval.client.settings;
 public enum ChannelBindingMode {
     /** If the server can. */
     PREFER,
-    /** The server is refused if it can not, and if it asks for no login. */
+    /** The server is refused if it cannot, and if it asks for no login. */
     REQUIRE,
     /** Never. */
     DISABLE

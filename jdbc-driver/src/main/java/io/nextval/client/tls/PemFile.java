@@ -58,7 +58,7 @@ public final class PemFile {
      * The certificates of a file, in its order.
      *
      * @param setting name of the setting that names the file
-     * @throws TlsException if there are none, or the file can not be read
+     * @throws TlsException if there are none, or the file cannot be read
      */
     public static List<X509Certificate> certificates(String setting, Path path)
             throws TlsException {
@@ -69,7 +69,7 @@ public final class PemFile {
      * The private key of a file, which must be PKCS#8 and not encrypted.
      *
      * @param setting name of the setting that names the file
-     * @throws TlsException if there is none, or the file can not be read
+     * @throws TlsException if there is none, or the file cannot be read
      */
     public static PrivateKey privateKey(String setting, Path path) throws TlsException {
         return read(setting, path).privateKey();
@@ -79,7 +79,7 @@ public final class PemFile {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TlsException("can not be asked: " + setting + " is no path: " + text, e);
+            throw new TlsException("cannot be asked: " + setting + " is no path: " + text, e);
         }
     }
 
@@ -97,7 +97,7 @@ public final class PemFile {
         } catch (TlsException e) {
             throw e;
         } catch (IOException e) {
-            throw new TlsException(name + " can not be read: " + e, e);
+            throw new TlsException(name + " cannot be read: " + e, e);
         }
         List<Block> blocks = new ArrayList<>();
         Matcher matcher = BLOCK.matcher(text);

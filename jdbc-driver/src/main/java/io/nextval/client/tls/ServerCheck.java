@@ -90,7 +90,7 @@ final class ServerCheck extends X509ExtendedTrustManager {
                     + ": "
                     + message;
         }
-        return "has a certificate that can not be accepted: " + message;
+        return "has a certificate that cannot be accepted: " + message;
     }
 
     private static Set<String> names(X509Certificate certificate) {

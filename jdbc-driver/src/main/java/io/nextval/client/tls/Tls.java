@@ -129,7 +129,7 @@ public final class Tls {
             socket.setSSLParameters(parameters);
             return socket;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new TlsException("can not be asked: this JVM has no usable TLS: " + e, e);
+            throw new TlsException("cannot be asked: this JVM has no usable TLS: " + e, e);
         }
     }
 
@@ -153,7 +153,7 @@ public final class Tls {
         }
         if (cert == null || key == null) {
             throw new TlsException(
-                    "can not be asked: tlsCert and tlsKey belong together, "
+                    "cannot be asked: tlsCert and tlsKey belong together, "
                             + (cert == null ? "tlsCert" : "tlsKey")
                             + " is missing");
         }
@@ -193,7 +193,7 @@ public final class Tls {
     }
 
     private static TlsException unusable(TlsException e) {
-        return new TlsException("can not be asked: " + e.getMessage(), e);
+        return new TlsException("cannot be asked: " + e.getMessage(), e);
     }
 
     private static int millisLeft(long deadlineNanos) throws SocketTimeoutException {
@@ -242,7 +242,7 @@ public final class Tls {
                     refusal(message.substring(alert + ALERT.length()), settings), failure);
         }
         return failure instanceof SSLException
-                ? new TlsException("can not be talked to with TLS: " + message, failure)
+                ? new TlsException("cannot be talked to with TLS: " + message, failure)
                 : failure;
     }
 

@@ -29,7 +29,7 @@ public final class Trust {
             }
             return of(store);
         } catch (IOException | GeneralSecurityException e) {
-            throw new TlsException("the certificate authorities can not be used: " + e, e);
+            throw new TlsException("the certificate authorities cannot be used: " + e, e);
         }
     }
 
@@ -39,7 +39,7 @@ public final class Trust {
             return of(null);
         } catch (GeneralSecurityException e) {
             throw new TlsException(
-                    "can not be checked, since the JVM's certificate authorities can not be read: "
+                    "cannot be checked, since the JVM's certificate authorities cannot be read: "
                             + e,
                     e);
         }

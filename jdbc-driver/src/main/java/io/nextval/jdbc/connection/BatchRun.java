@@ -176,7 +176,7 @@ final class BatchRun {
         }
     }
 
-    /** A statement that can not be compiled fails when it is its turn. */
+    /** A statement that cannot be compiled fails when it is its turn. */
     private boolean addDraw(List<StatementBatch.Entry> draws, StatementBatch.Entry following) {
         if (following.isEmpty()) {
             return false;

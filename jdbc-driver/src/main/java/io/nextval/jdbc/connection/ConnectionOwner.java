@@ -16,7 +16,7 @@ public interface ConnectionOwner {
         closed();
     }
 
-    /** The connection can not be used any more. */
+    /** The connection cannot be used any more. */
     default void failed(SQLException error) {}
 
     default void closed(PreparedStatement statement) {}

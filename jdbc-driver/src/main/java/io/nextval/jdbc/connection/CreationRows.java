@@ -17,7 +17,7 @@ final class CreationRows {
     private static final int CHARS_MAX = 65_536;
     private static final int ALONE_MAX = 64;
 
-    /** How many are sent alone behind the next one that can not be done together with others. */
+    /** How many are sent alone behind the next one that cannot be done together with others. */
     private int penalty = 1;
 
     private int alone;

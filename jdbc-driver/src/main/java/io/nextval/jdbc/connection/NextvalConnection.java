@@ -458,7 +458,7 @@ public final class NextvalConnection extends UnsupportedConnection {
         }
     }
 
-    /** As JDBC has it, results that can not be had are replaced by others, with a warning. */
+    /** As JDBC has it, results that cannot be had are replaced by others, with a warning. */
     private void checkCursor(int type, int concurrency, int hold) throws SQLException {
         checkOpen();
         checkHoldability(hold);

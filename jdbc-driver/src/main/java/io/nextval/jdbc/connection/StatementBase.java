@@ -206,7 +206,7 @@ abstract class StatementBase extends StatementSettings {
         return result != null;
     }
 
-    /** A text without a prepared statement can not have parameters, as nothing gives them. */
+    /** A text without a prepared statement cannot have parameters, as nothing gives them. */
     static void checkGiven(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException {
         if (parameters.length < program.program().parameterTypes().size()) {

@@ -37,7 +37,7 @@ final class MigrationTools {
         if (!tool.isEmpty()) {
             throw new SQLFeatureNotSupportedException(
                     tool
-                            + " can not work on a Nextval cluster, which has sequences and no"
+                            + " cannot work on a Nextval cluster, which has sequences and no"
                             + " tables: give it the application's database, by its own URL or by a"
                             + " wrapping one such as jdbc:nextval:postgresql://HOST/DATABASE"
                             + "?nextval.cluster=HOST&nextval.sequences=NAMES",

@@ -207,14 +207,14 @@ public final class Evaluation {
 
     /**
      * What can be wrong is found out before anything is drawn or set, so that it costs no number:
-     * values that can not be cast, and sequences that do not exist.
+     * values that cannot be cast, and sequences that do not exist.
      */
     void check(Deadline deadline) throws SQLException, ClientException {
         checkValues();
         checkSequences(deadline);
     }
 
-    /** Refuses values that can not be cast; no server is asked. */
+    /** Refuses values that cannot be cast; no server is asked. */
     public void checkValues() throws SQLException {
         for (ProgramColumn column : program.program().columns()) {
             ColumnSource source = column.source();

@@ -37,8 +37,7 @@ public final class GrantedRows implements Rows {
      * Rows whose values are part of larger grants.
      *
      * @param firsts for each sequence where in its grant the first row's values begin
-     * @param checked whether values that can not be cast are refused now, and not when they are
-     *     read
+     * @param checked whether values that cannot be cast are refused now, and not when they are read
      */
     public GrantedRows(
             Evaluation evaluation,

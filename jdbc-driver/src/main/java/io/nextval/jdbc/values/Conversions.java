@@ -80,7 +80,7 @@ public final class Conversions {
         return decimal;
     }
 
-    /** Refuses what the protocol can not carry. */
+    /** Refuses what the protocol cannot carry. */
     static void checkSize(BigDecimal decimal) throws SQLException {
         if (decimal.precision() > WireLimits.DECIMAL_DIGITS_MAX
                 || Math.abs((long) decimal.scale()) > WireLimits.DECIMAL_SCALE_MAX) {

@@ -148,7 +148,7 @@ public final class Errors {
 
     static SQLException unreadable(IOException cause) {
         return new SQLDataException(
-                "the stream can not be read: " + cause.getMessage(), "22000", cause);
+                "the stream cannot be read: " + cause.getMessage(), "22000", cause);
     }
 
     public static SQLException badProperty(String reason) {

@@ -65,7 +65,7 @@ public final class LocalSequences {
         try {
             return query(database, router);
         } catch (SQLException e) {
-            LOG.log(Level.FINE, "can not look for sequences in the database", e);
+            LOG.log(Level.FINE, "cannot look for sequences in the database", e);
             return List.of();
         }
     }

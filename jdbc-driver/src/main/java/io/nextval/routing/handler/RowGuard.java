@@ -122,7 +122,7 @@ final class RowGuard {
         return most < 0 || most > 1;
     }
 
-    /** The most rows that one statement of a batch changed; -1 if it can not be known. */
+    /** The most rows that one statement of a batch changed; -1 if it cannot be known. */
     private static long most(Statement statement, @Nullable Object result) throws SQLException {
         if (result instanceof Number count) {
             return count.longValue();

@@ -299,7 +299,7 @@ final class Occurrences {
         return verb.equals("create") || verb.equals("alter");
     }
 
-    /** Why a call can not be at this level, in this part of it; or empty. */
+    /** Why a call cannot be at this level, in this part of it; or empty. */
     private String refusal(Level at, Phase phase) {
         if (at.query && at.from) {
             return many();
@@ -329,7 +329,7 @@ final class Occurrences {
     }
 
     private static String uncounted() {
-        return "in an UPDATE with OUTPUT, whose rows can not be counted before they are read: leave"
+        return "in an UPDATE with OUTPUT, whose rows cannot be counted before they are read: leave"
                 + " the OUTPUT out, or draw the number first and bind it. It";
     }
 

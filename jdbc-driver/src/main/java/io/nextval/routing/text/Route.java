@@ -41,12 +41,12 @@ public sealed interface Route {
      *
      * @param localSql what the database is asked; null for nothing
      * @param clusterSql what the cluster is asked for its rows
-     * @param fallback whether the database's rows alone will do if the cluster can not read it
+     * @param fallback whether the database's rows alone will do if the cluster cannot read it
      */
     record Merged(@Nullable String localSql, String clusterSql, boolean fallback)
             implements Route {}
 
-    /** The statement can not be done right. */
+    /** The statement cannot be done right. */
     record Refused(String reason) implements Route {}
 
     Local UNTOUCHED = new Local(false, List.of());

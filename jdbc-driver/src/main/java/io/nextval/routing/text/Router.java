@@ -47,7 +47,7 @@ public final class Router {
      * Finds it.
      *
      * @param tables asked if the statement does not say what is meant
-     * @throws SQLException if the database can not answer
+     * @throws SQLException if the database cannot answer
      */
     public Route route(@Nullable String sql, Tables tables) throws SQLException {
         if (sql == null || !Hints.maySpeakOfSequences(sql)) {

@@ -72,7 +72,7 @@ final class WireWriter {
         while (at < value.length()) {
             int character = value.codePointAt(at);
             if (character >= Character.MIN_SURROGATE && character <= Character.MAX_SURROGATE) {
-                throw new WireException("text with an unpaired surrogate can not be sent");
+                throw new WireException("text with an unpaired surrogate cannot be sent");
             }
             at += Character.charCount(character);
         }
@@ -118,8 +118,7 @@ final class WireWriter {
             u8(ValueTag.INSTANT);
             signed(Values.micros(instant));
         } else {
-            throw new WireException(
-                    "a value of " + value.getClass().getName() + " can not be sent");
+            throw new WireException("a value of " + value.getClass().getName() + " cannot be sent");
         }
     }
 

@@ -34,7 +34,7 @@ public enum SessionVariable {
         ISOLATION,
         ENCODING,
         ZONE,
-        /** None: it can not be set. */
+        /** None: it cannot be set. */
         FIXED
     }
 

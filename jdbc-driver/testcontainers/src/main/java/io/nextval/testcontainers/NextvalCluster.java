@@ -44,7 +44,7 @@ public final class NextvalCluster implements Startable {
     /**
      * Three nodes from an image.
      *
-     * @param image name with tag, for example {@code nextval/nextval:0.1.0}
+     * @param image name with tag, for example {@code nextval/nextval:0.2.0}
      */
     public NextvalCluster(String image) {
         this(DockerImageName.parse(image), 3);

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A single Nextval node in a container: {@code new NextvalContainer("nextval/nextval:0.1.0")}.
+ * A single Nextval node in a container: {@code new NextvalContainer("nextval/nextval:0.2.0")}.
  *
  * <p>Clients log in with {@link #getUsername()} and {@link #getPassword()}, by default {@code
  * nextval} and {@code nextval}, an all-powerful user. The database name is the schema that names
@@ -37,7 +37,7 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     public static final String IMAGE = "nextval/nextval";
 
     /** The tag that {@code jdbc:tc:nextval:///} stands for. */
-    public static final String DEFAULT_TAG = "0.1.0";
+    public static final String DEFAULT_TAG = ModuleVersion.TEXT;
 
     /** Port for clients, inside the container. */
     public static final int PORT = 7650;
@@ -61,7 +61,7 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     /**
      * A node from an image.
      *
-     * @param image name with tag, for example {@code nextval/nextval:0.1.0}
+     * @param image name with tag, for example {@code nextval/nextval:0.2.0}
      */
     public NextvalContainer(String image) {
         this(DockerImageName.parse(image));
@@ -150,14 +150,16 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
         return self();
     }
 
-    /** Name of the user that may do everything; used at the first start with a data folder. */
+    /** Name of the user that may do everything; used at the first start with a data directory. */
     @Override
     public NextvalContainer withUsername(String name) {
         username = Objects.requireNonNull(name, "name");
         return self();
     }
 
-    /** That user's password, not empty and one line; used at the first start with a data folder. */
+    /**
+     * That user's password, not empty and one line; used at the first start with a data directory.
+     */
     @Override
     public NextvalContainer withPassword(String text) {
         password = Objects.requireNonNull(text, "text");
@@ -198,7 +200,7 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
             statement.execute("CREATE SCHEMA IF NOT EXISTS " + quoted);
         } catch (SQLException e) {
             throw new IllegalStateException(
-                    "the schema " + schema + " can not be created: " + e.getMessage(), e);
+                    "the schema " + schema + " cannot be created: " + e.getMessage(), e);
         }
     }
 }

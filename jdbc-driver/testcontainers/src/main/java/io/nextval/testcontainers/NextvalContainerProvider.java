@@ -8,7 +8,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What makes {@code jdbc:tc:nextval:0.1.0:///public} work; found by Testcontainers as a service,
+ * What makes {@code jdbc:tc:nextval:0.2.0:///public} work; found by Testcontainers as a service,
  * and not called by programs. {@code user} and {@code password} of the URL are those that the
  * container gets, by default {@code nextval} and {@code nextval}; {@code TC_INITSCRIPT}, {@code
  * TC_INITFUNCTION}, {@code TC_DAEMON} and {@code TC_REUSABLE} are those of Testcontainers.

@@ -178,7 +178,7 @@ final class DefinitionReader {
                     "expected a count, DEFAULT or UNLIMITED", "DEFAULT", "UNLIMITED");
         } else if (number.startsWith("-")) {
             throw Errors.error(
-                    "22023",
+                    SqlState.INVALID_PARAMETER_VALUE,
                     "a quota cannot be negative",
                     "write a count, DEFAULT or UNLIMITED",
                     position);

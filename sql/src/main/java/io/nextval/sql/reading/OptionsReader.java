@@ -50,7 +50,7 @@ final class OptionsReader {
     /** Oracle's words for what a sequence here is anyway. */
     private static final Set<String> SO_ANYWAY = Set.of("nokeep", "noscale", "noshard", "global");
 
-    /** Oracle's words that would make other numbers, and why they can not. */
+    /** Oracle's words that would make other numbers, and why they cannot. */
     private static final Map<String, String> NOT_SUPPORTED =
             Map.of(
                     "scale", "it puts digits of the session before each number; leave it out",

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * Finds the keywords of the generated grammar that are names where they stand. The grammar reserves
- * many more words than PostgreSQL, and can not tell {@code period.nextval} from a period; what is
+ * many more words than PostgreSQL, and cannot tell {@code period.nextval} from a period; what is
  * before and after a word can. The places of names are given a letter that no keyword has, so that
  * the grammar reads a name; {@link Names} reads it from the text. One query, one thread.
  *

@@ -3,7 +3,7 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.nextval.server.harness.Sql;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +28,7 @@ final class ConflictsIT {
     private final String old = "jdbc:nextval:mem:conflicts-" + UUID.randomUUID();
     private final String here = old + "-here";
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     private static void create(String url, String options, String... keys) throws SQLException {
         Sql.execute(url, "CREATE SEQUENCE s " + options);
@@ -38,7 +38,7 @@ final class ConflictsIT {
     }
 
     private Path dump() {
-        Path file = folder.resolve("dump.sql");
+        Path file = directory.resolve("dump.sql");
         Run.of("dump", old, "-o", file.toString(), "--margin=10").done();
         return file;
     }
@@ -103,7 +103,7 @@ final class ConflictsIT {
 
     /** Runs a command that reads the text from a named pipe, which is its last argument. */
     private Run piped(String text, String... args) throws Exception {
-        Path pipe = folder.resolve(UUID.randomUUID().toString());
+        Path pipe = directory.resolve(UUID.randomUUID().toString());
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
         CompletableFuture<Path> writer =
                 CompletableFuture.supplyAsync(
@@ -138,7 +138,7 @@ final class ConflictsIT {
     }
 
     private Run reconcile(String csv) throws IOException {
-        Path file = Files.writeString(folder.resolve("pairs.csv"), csv);
+        Path file = Files.writeString(directory.resolve("pairs.csv"), csv);
         return Run.of("reconcile", here, "--sequence", "s", "--from", file.toString());
     }
 

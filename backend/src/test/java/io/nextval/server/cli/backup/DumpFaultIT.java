@@ -2,10 +2,10 @@ package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,14 +23,14 @@ import java.util.stream.Stream;
 final class DumpFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void writesNothingWithoutAMajority() throws Exception {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         String url = cluster.url() + "?retryTimeout=2000";
-        Path file = folder.resolve("dump.sql");
+        Path file = directory.resolve("dump.sql");
         NodeProcess first = cluster.nodes().get(0);
         assertThat(first.kill()).isEqualTo(137);
         assertThat(cluster.nodes().get(1).kill()).isEqualTo(137);
@@ -41,7 +41,7 @@ final class DumpFaultIT {
                 .startsWith(
                         "nextval: nothing was written to " + file + ": a majority of the nodes");
         assertThat(Run.of("dump", url).out()).isEmpty();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             assertThat(files).isEmpty();
         }
 

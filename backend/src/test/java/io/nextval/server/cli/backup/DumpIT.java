@@ -60,13 +60,13 @@ final class DumpIT {
                     "CREATE SEQUENCE \"\uFFFD\"",
                     "CREATE SEQUENCE \"😀\"");
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     /** A node that wants logins; {@code boss} is its first user. */
     private Node node(String id) throws Exception {
-        Path password = Files.writeString(folder.resolve("password"), "top&secret");
+        Path password = Files.writeString(directory.resolve("password"), "top&secret");
         NodeConfig config =
-                new NodeConfig(id, folder.resolve(id), ANY, null, ANY, ANY, Map.of())
+                new NodeConfig(id, directory.resolve(id), ANY, null, ANY, ANY, Map.of())
                         .with(
                                 new SecurityConfig(
                                         Auth.SCRAM, "boss", password, false, TlsConfig.OFF));
@@ -98,7 +98,7 @@ final class DumpIT {
     }
 
     private String dump(String url, long margin) {
-        String file = folder.resolve("dump.sql").toString();
+        String file = directory.resolve("dump.sql").toString();
         Run.of("dump", url, "-o", file, "--margin", String.valueOf(margin)).done();
         return file;
     }
@@ -250,7 +250,7 @@ final class DumpIT {
 
     @Test
     void leavesTheFileAsItIsIfItCanNotWriteAWholeDump() throws Exception {
-        Path file = Files.writeString(folder.resolve("dump.sql"), "yesterday's");
+        Path file = Files.writeString(directory.resolve("dump.sql"), "yesterday's");
         try (Node node = node("n1")) {
             run(url(node), List.of("CREATE USER app PASSWORD 'hush'", "CREATE SEQUENCE orders"));
             String app = "jdbc:nextval://" + node.clientAddress() + "?user=app&password=hush";
@@ -266,11 +266,11 @@ final class DumpIT {
         }
         assertThat(Run.of("dump", "127.0.0.1:1", "-o", file.toString()).exitCode()).isEqualTo(4);
         assertThat(Run.of("dump", "--margin=-1").exitCode()).isEqualTo(2);
-        assertThat(Run.of("dump", "-o", folder.toString()).exitCode()).isEqualTo(2);
-        assertThat(Run.of("dump", "-o", folder.resolve("no/dump.sql").toString()).exitCode())
+        assertThat(Run.of("dump", "-o", directory.toString()).exitCode()).isEqualTo(2);
+        assertThat(Run.of("dump", "-o", directory.resolve("no/dump.sql").toString()).exitCode())
                 .isEqualTo(2);
         assertThat(Files.readString(file)).isEqualTo("yesterday's");
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.filter(path -> path.toString().endsWith(".part"))).isEmpty();
         }
     }

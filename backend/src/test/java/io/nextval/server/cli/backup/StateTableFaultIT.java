@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Distribution;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +59,8 @@ final class StateTableFaultIT {
         for (int i = 0; i < 200; i++) {
             Sql.next(cluster.url(), "filler");
         }
-        NodeProcess second = cluster.join(NodeAddress.create("n2", clusters.newFolder()));
-        NodeProcess third = cluster.join(NodeAddress.create("n3", clusters.newFolder()));
+        NodeProcess second = cluster.join(NodeAddress.create("n2", clusters.newDirectory()));
+        NodeProcess third = cluster.join(NodeAddress.create("n3", clusters.newDirectory()));
         cluster.awaitMembers(3);
         assertThat(List.of(second.log(), third.log()))
                 .allMatch(log -> log.contains("group 1: installed snapshot"));
@@ -87,7 +87,7 @@ final class StateTableFaultIT {
 
     private void assertCopies(StoredState state, String url, String name) throws SQLException {
         String copy = "jdbc:nextval:mem:state-table-" + name;
-        String file = clusters.newFolder().resolve("dump.sql").toString();
+        String file = clusters.newDirectory().resolve("dump.sql").toString();
         Run.of("dump", url, "-o", file, "--margin=30").done();
 
         Run.of("sql", copy + "-loaded", "-q", "-f", file).done();

@@ -2,8 +2,8 @@ package io.nextval.server.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
 
 import java.sql.Connection;
 import java.sql.DriverManager;

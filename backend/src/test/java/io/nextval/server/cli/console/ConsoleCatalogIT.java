@@ -3,6 +3,8 @@ package io.nextval.server.cli.console;
 import static io.nextval.server.cli.console.TypedConsole.CTRL_D;
 import static io.nextval.server.cli.console.TypedConsole.PROMPT;
 
+import io.nextval.server.cli.connect.Target;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -8,10 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.cli.connect.Target;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
-import io.nextval.server.harness.Waits;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +30,7 @@ import java.util.Map;
 final class ConsoleIT {
     private static final Target MEMORY = Target.of("jdbc:nextval:mem:console", null, null);
 
-    @TempDir private Path folder = Path.of("");
+    @TempDir private Path directory = Path.of("");
 
     @Test
     void editsAStatementOverSeveralLines() throws Exception {
@@ -91,8 +92,8 @@ final class ConsoleIT {
 
     @Test
     void remembersWhatWasTypedButNoPasswords() throws Exception {
-        Map<String, String> environment = Map.of("XDG_STATE_HOME", folder.toString());
-        Path history = requireNonNull(StateFolder.history(environment, null));
+        Map<String, String> environment = Map.of("XDG_STATE_HOME", directory.toString());
+        Path history = requireNonNull(StateDirectory.history(environment, null));
         try (TypedConsole console = new TypedConsole(MEMORY, history)) {
             console.see(PROMPT).type("\\echo one\r").see("one\n").see(PROMPT);
             console.type("\\echo Password=two\r").see("Password=two\n").see(PROMPT);
@@ -111,8 +112,8 @@ final class ConsoleIT {
 
     @Test
     void runsFilesAndWritesResultsToFiles() throws Exception {
-        Path script = Files.writeString(folder.resolve("in.sql"), "SELECT 1 AS a;\n\nbad;\n");
-        Path results = folder.resolve("out.txt");
+        Path script = Files.writeString(directory.resolve("in.sql"), "SELECT 1 AS a;\n\nbad;\n");
+        Path results = directory.resolve("out.txt");
         try (TypedConsole console = new TypedConsole(MEMORY, null)) {
             console.see(PROMPT).type("\\o " + results + "\r").see(PROMPT);
             console.type("\\i " + script + "\r").see(script + ":3: ERROR:  syntax error");
@@ -138,7 +139,8 @@ final class ConsoleIT {
         HostPort any = new HostPort("127.0.0.1", 0);
         Node node =
                 Node.start(
-                        new NodeConfig("n1", folder.resolve("n1"), any, null, any, any, Map.of()));
+                        new NodeConfig(
+                                "n1", directory.resolve("n1"), any, null, any, any, Map.of()));
         try {
             assertThat(node.awaitReady(Duration.ofSeconds(60))).isTrue();
             Target target = Target.of(node.clientAddress().toString(), null, null);

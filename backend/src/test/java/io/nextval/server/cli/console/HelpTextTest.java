@@ -2,7 +2,7 @@ package io.nextval.server.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.catalog.view.CatalogView;
+import io.nextval.server.query.view.CatalogView;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

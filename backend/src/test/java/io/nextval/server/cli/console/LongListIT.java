@@ -3,6 +3,7 @@ package io.nextval.server.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.console.result.Display;
 
 import org.junit.jupiter.api.Tag;

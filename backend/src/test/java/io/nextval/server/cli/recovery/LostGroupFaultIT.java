@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.fault.OperatingPage;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NextvalScript;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Voters;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryChecker;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
-import io.nextval.server.history.Violation;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NextvalScript;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Voters;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryChecker;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
+import io.nextval.testkit.history.Violation;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ final class LostGroupFaultIT {
         loseGroupOne(cluster);
         NodeProcess first = cluster.node("n1");
         List<NodeProcess> others = List.of(cluster.node("n4"), cluster.node("n5"));
-        NextvalScript shell = NextvalScript.create(clusters.newFolder(), first.address());
+        NextvalScript shell = NextvalScript.create(clusters.newDirectory(), first.address());
         assertPointsToRecovery(cluster, shell);
 
         first.terminate();
@@ -76,7 +76,7 @@ final class LostGroupFaultIT {
                 .contains("node n4", "is given twice");
         assertThat(shell.output("recover", on(first, "recover")))
                 .containsPattern("group 1 +from the log of node n[45]")
-                .contains("only if n2, n3 can not come back", "Done.");
+                .contains("only if n2, n3 cannot come back", "Done.");
 
         // Together they are a quorum of group 2.
         others.forEach(NodeProcess::start);
@@ -132,7 +132,7 @@ final class LostGroupFaultIT {
     private void assertGoesOn(NodeAddress first, List<NodeProcess> others) {
         NodeProcess recovered = clusters.launch(first, first.arguments());
         for (NodeProcess node : others) {
-            NodeAddress empty = node.address().withData(clusters.newFolder());
+            NodeAddress empty = node.address().withData(clusters.newDirectory());
             List<String> arguments = new ArrayList<>(empty.arguments());
             arguments.addAll(List.of("--join", first.raft()));
             clusters.launch(empty, arguments);

@@ -3,18 +3,18 @@ package io.nextval.server.cli.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Seed;
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryChecker;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Report;
-import io.nextval.server.history.SequenceRule;
-import io.nextval.server.history.Violation;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Seed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryChecker;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
+import io.nextval.testkit.history.Violation;
 import io.nextval.wire.NodeInfo;
 
 import org.junit.jupiter.api.Tag;
@@ -31,7 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A cluster under load loses its majority for ever, and goes on from one folder. */
+/** A cluster under load loses its majority for ever, and goes on from one directory. */
 @Timeout(300)
 @Tag("thorough")
 final class RecoverFaultIT {
@@ -75,7 +75,7 @@ final class RecoverFaultIT {
 
     /** The others had handed out thousands of numbers that it never heard of. */
     @Test
-    void goesOnFromAFolderThatLacksTheNewestNumbersIfTheMarginCoversThem() throws Exception {
+    void goesOnFromADirectoryThatLacksTheNewestNumbersIfTheMarginCoversThem() throws Exception {
         TestCluster cluster = cluster();
         NodeProcess left = cluster.nodes().get(0);
         recorder.plan("left behind");
@@ -117,7 +117,7 @@ final class RecoverFaultIT {
     }
 
     private NodeProcess alone(String id, Path data) {
-        NodeAddress address = NodeAddress.create(id, clusters.newFolder()).withData(data);
+        NodeAddress address = NodeAddress.create(id, clusters.newDirectory()).withData(data);
         NodeProcess node = clusters.launch(address, address.arguments());
         awaitReady(node);
         return node;
@@ -166,8 +166,8 @@ final class RecoverFaultIT {
         assertThat(recovered.errors()).doesNotContain(" ERROR ", "\tat ");
     }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
-import io.nextval.server.harness.ThreeNodes;
+import io.nextval.server.fixtures.ThreeNodes;
 import io.nextval.server.node.Node;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** {@code nextval recover} on copies of one folder, that of a node of three which are gone. */
+/** {@code nextval recover} on copies of one directory, that of a node of three which are gone. */
 @Timeout(240)
 @Tag("thorough")
 final class RecoverIT {
@@ -57,7 +57,7 @@ final class RecoverIT {
                     "CREATE SEQUENCE gone",
                     "DROP SEQUENCE gone");
 
-    @TempDir private static Path folder = Path.of("");
+    @TempDir private static Path directory = Path.of("");
 
     @TempDir private Path own = Path.of("");
 
@@ -65,8 +65,8 @@ final class RecoverIT {
     private static HostPort raft = ANY;
 
     @BeforeAll
-    static void leaveOneFolder() throws Exception {
-        try (ThreeNodes nodes = new ThreeNodes(folder)) {
+    static void leaveOneDirectory() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes(directory)) {
             run(nodes.node(2), EVERYTHING);
             raft = nodes.node(2).raftAddress();
         }
@@ -85,10 +85,10 @@ final class RecoverIT {
         return "jdbc:nextval://" + node.clientAddress();
     }
 
-    /** The folder of n2 as it was left. */
+    /** The directory of n2 as it was left. */
     private Path left() throws IOException {
         Path copy = own.resolve("n2");
-        copy(folder.resolve("n2"), copy);
+        copy(directory.resolve("n2"), copy);
         return copy;
     }
 
@@ -195,7 +195,7 @@ final class RecoverIT {
                         "public.ring cycles",
                         "public.set_back was put back by its last change",
                         "public.gone was dropped by one of the last statements",
-                        "only if " + OTHERS + " can not come back");
+                        "only if " + OTHERS + " cannot come back");
         RecoverRun.of(data, "--yes").done();
     }
 
@@ -266,13 +266,13 @@ final class RecoverIT {
     }
 
     @Test
-    void refusesWhatIsNoFolderOfAStoppedNodeOfACluster() throws Exception {
-        assertRefused(own.resolve("absent"), "is not the data folder of a node");
+    void refusesWhatIsNoDirectoryOfAStoppedNodeOfACluster() throws Exception {
+        assertRefused(own.resolve("absent"), "is not the data directory of a node");
         assertThat(own.resolve("absent")).doesNotExist();
         Path empty = Files.createDirectory(own.resolve("empty"));
-        assertRefused(empty, "is not the data folder of a node");
+        assertRefused(empty, "is not the data directory of a node");
         assertThat(empty).isEmptyDirectory();
-        assertRefused(Files.writeString(own.resolve("file"), ""), "is not the data folder");
+        assertRefused(Files.writeString(own.resolve("file"), ""), "is not the data directory");
 
         Path single = own.resolve("single");
         try (Node node = start(single)) {
@@ -283,7 +283,7 @@ final class RecoverIT {
     }
 
     @Test
-    void refusesAFolderThatLostAGroup() throws Exception {
+    void refusesADirectoryThatLostAGroup() throws Exception {
         Path data = left();
         delete(data, "/log_");
         delete(data, "/snapshot.");

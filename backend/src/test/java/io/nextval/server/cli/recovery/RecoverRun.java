@@ -3,7 +3,7 @@ package io.nextval.server.cli.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cli.Launcher;
-import io.nextval.server.cli.Streams;
+import io.nextval.server.cli.terminal.Streams;
 
 import java.io.BufferedReader;
 import java.io.PrintWriter;

@@ -1,4 +1,4 @@
-/** Tests of {@code nextval recover}: what it makes of real folders, and which it refuses. */
+/** Tests of {@code nextval recover}: what it makes of real directories, and which it refuses. */
 @NullMarked
 package io.nextval.server.cli.recovery;
 

@@ -4,9 +4,9 @@ import static io.nextval.server.soak.testbed.Equipment.C_COMPILER;
 import static io.nextval.server.soak.testbed.Equipment.LOOP_DEVICES;
 import static io.nextval.server.soak.testbed.Equipment.NONE;
 
-import io.nextval.server.harness.FaultyMachine.Disk;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.FaultyMachine.Disk;
 
 import java.util.Locale;
 import java.util.Optional;

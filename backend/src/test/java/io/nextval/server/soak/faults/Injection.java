@@ -1,6 +1,6 @@
 package io.nextval.server.soak.faults;
 
-import io.nextval.server.harness.NodeProcess;
+import io.nextval.testkit.NodeProcess;
 
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.nextval.server.soak.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.FaultyMachine;
-import io.nextval.server.harness.FaultyMachine.Disk;
-import io.nextval.server.harness.NodeProcess;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.FaultyMachine;
+import io.nextval.testkit.FaultyMachine.Disk;
+import io.nextval.testkit.NodeProcess;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.nextval.server.soak.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.Sql;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
 
 import java.sql.SQLException;
 import java.util.List;

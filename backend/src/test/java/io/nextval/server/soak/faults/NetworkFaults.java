@@ -1,9 +1,9 @@
 package io.nextval.server.soak.faults;
 
-import io.nextval.server.harness.Link;
-import io.nextval.server.harness.Link.Direction;
-import io.nextval.server.harness.NodeProcess;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Link;
+import io.nextval.testkit.Link.Direction;
+import io.nextval.testkit.NodeProcess;
 
 import java.time.Duration;
 import java.util.ArrayList;

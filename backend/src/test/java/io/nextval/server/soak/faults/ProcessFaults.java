@@ -2,9 +2,9 @@ package io.nextval.server.soak.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.NodeProcess;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.NodeProcess;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.nextval.server.soak.testbed;
 
-import io.nextval.server.harness.FaultyMachine;
-import io.nextval.server.harness.LoopDisk;
+import io.nextval.testkit.FaultyMachine;
+import io.nextval.testkit.LoopDisk;
 
 import java.nio.file.Path;
 

@@ -1,7 +1,7 @@
 package io.nextval.server.soak.testbed;
 
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.history.HealthySpan;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.history.HealthySpan;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.Batch;
-import io.nextval.server.harness.Health;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.history.Violation;
-import io.nextval.server.raft.StoredGroup;
+import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
+import io.nextval.testkit.Health;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.history.Violation;
 
 import java.io.IOException;
 import java.io.Reader;

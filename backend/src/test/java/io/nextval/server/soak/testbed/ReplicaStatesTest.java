@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.config.HostPort;
-import io.nextval.server.history.Violation;
-import io.nextval.server.raft.StoredGroup;
+import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
+import io.nextval.testkit.history.Violation;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -3,14 +3,14 @@ package io.nextval.server.soak.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.FaultyMachine;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.LoopDisk;
-import io.nextval.server.harness.Network;
-import io.nextval.server.harness.NodeAddress;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.FaultyMachine;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.LoopDisk;
+import io.nextval.testkit.Network;
+import io.nextval.testkit.NodeAddress;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.TestCluster;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.Topology;
 
@@ -57,7 +57,7 @@ public final class Testbed implements AutoCloseable {
     /** Prepares a cluster; {@link #start} starts it. */
     public Testbed(Clusters clusters, int size, Equipment equipment) {
         this.equipment = equipment;
-        this.directory = clusters.newFolder();
+        this.directory = clusters.newDirectory();
         for (int i = 1; i <= size + 1; i++) {
             NodeAddress address = Network.named(NodeAddress.create("n" + i, directory));
             addresses.add(address.withData(address.data().resolve("data")));

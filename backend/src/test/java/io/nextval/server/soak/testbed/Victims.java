@@ -1,7 +1,7 @@
 package io.nextval.server.soak.testbed;
 
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.TestCluster;
 
 import java.util.ArrayList;
 import java.util.Collections;

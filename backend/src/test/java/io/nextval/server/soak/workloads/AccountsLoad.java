@@ -2,12 +2,12 @@ package io.nextval.server.soak.workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.TestCluster;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;

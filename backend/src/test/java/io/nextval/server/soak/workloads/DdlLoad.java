@@ -2,11 +2,11 @@ package io.nextval.server.soak.workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Range;
-import io.nextval.server.history.SequenceRule;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Range;
+import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.SQLException;
 import java.util.List;

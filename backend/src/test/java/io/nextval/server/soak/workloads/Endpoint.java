@@ -1,8 +1,8 @@
 package io.nextval.server.soak.workloads;
 
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.Range;
 import io.nextval.server.soak.testbed.Patience;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Range;
 
 import java.io.IOException;
 import java.sql.SQLException;

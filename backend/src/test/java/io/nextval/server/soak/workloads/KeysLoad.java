@@ -1,10 +1,10 @@
 package io.nextval.server.soak.workloads;
 
-import io.nextval.server.harness.Sql;
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import org.jspecify.annotations.Nullable;
 

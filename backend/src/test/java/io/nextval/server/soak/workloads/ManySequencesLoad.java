@@ -1,9 +1,9 @@
 package io.nextval.server.soak.workloads;
 
-import io.nextval.server.harness.Workload;
-import io.nextval.server.history.HistoryRecorder;
-import io.nextval.server.history.SequenceRule;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.testkit.Workload;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,6 +1,6 @@
 package io.nextval.server.soak.workloads;
 
-import io.nextval.server.harness.Sql;
+import io.nextval.testkit.Sql;
 
 import org.jspecify.annotations.Nullable;
 

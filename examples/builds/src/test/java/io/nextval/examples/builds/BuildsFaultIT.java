@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.Sql;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Readme;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.FreePorts;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.FreePorts;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Test;

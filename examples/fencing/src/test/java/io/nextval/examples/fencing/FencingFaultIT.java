@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
-import io.nextval.server.harness.Clusters;
+import io.nextval.testkit.Clusters;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * An example's README: the command in it can be run as a reader would, and what that prints
- * compared with the README. The module is the folder that the tests run in.
+ * compared with the README. The module is the directory that the tests run in.
  */
 public final class Readme {
     private static final Path MODULE = Path.of(System.getProperty("basedir", "")).toAbsolutePath();

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 public record Run(int exitCode, String output, String errors) {
     private static final long LIMIT_SECONDS = 90;
 
-    /** Runs a command in a folder, with the Java that runs this. */
+    /** Runs a command in a directory, with the Java that runs this. */
     static Run of(String command, Path folder, Map<String, String> variables)
             throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());

@@ -2,7 +2,7 @@ package io.nextval.examples.invoices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.harness.ClientProcess;
+import io.nextval.testkit.ClientProcess;
 
 import java.util.HashMap;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
-import io.nextval.server.harness.Clusters;
-import io.nextval.server.harness.NodeProcess;
-import io.nextval.server.harness.TestCluster;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;

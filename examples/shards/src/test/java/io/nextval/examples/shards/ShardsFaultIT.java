@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
-import io.nextval.server.harness.Clusters;
+import io.nextval.testkit.Clusters;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;

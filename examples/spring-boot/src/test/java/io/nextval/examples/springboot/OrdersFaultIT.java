@@ -3,7 +3,7 @@ package io.nextval.examples.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.harness.Clusters;
+import io.nextval.testkit.Clusters;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,112 @@
+package io.nextval.server.cli;
+
+import io.nextval.server.cli.console.SqlErrors;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.text.NearestName;
+import io.nextval.server.text.UnreadableTextException;
+
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Runs one command line and gives its exit code: 0 done, 2 wrong usage or configuration, 3 data
+ * directory, 4 address in use or no connection, 1 anything else. What went wrong is one line on
+ * standard error, with a stack trace only if {@code --verbose} is among the arguments.
+ */
+public final class Launcher {
+    private final Streams streams;
+
+    public Launcher(Streams streams) {
+        this.streams = streams;
+    }
+
+    /** Runs the command that {@code args} name and returns the exit code of the process. */
+    public int run(String... args) {
+        if (args.length == 1 && RootCommand.VERSION.contains(args[0])) {
+            return run("version");
+        }
+        CommandLine commandLine = RootCommand.commandLine();
+        commands(args).forEach(command -> commandLine.addSubcommand(command));
+        commandLine.setOut(streams.out());
+        commandLine.setErr(streams.err());
+        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+        commandLine.setExpandAtFiles(false);
+        commandLine.setUsageHelpWidth(100);
+        commandLine.setParameterExceptionHandler(
+                (e, ignored) ->
+                        report(e, "nextval: " + usageText(e), StartupException.EXIT_USAGE, args));
+        commandLine.setExecutionExceptionHandler((e, command, result) -> failed(e, args));
+        return commandLine.execute(args);
+    }
+
+    /** The one that is named: to make all takes longer than most of them run. */
+    private List<Object> commands(String... args) {
+        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+        commands.put("server", () -> ServerCommand.commandLine(streams));
+        commands.put("demo", () -> new DemoCommand(streams));
+        commands.put("sql", () -> new SqlCommand(streams, System.getenv()));
+        commands.put("status", () -> new StatusCommand(streams, System.getenv()));
+        commands.put("bench", () -> new BenchCommand(streams));
+        commands.put("import", () -> new ImportCommand(streams, System.getenv()));
+        commands.put("dump", () -> new DumpCommand(streams, System.getenv()));
+        commands.put("reconcile", () -> new ReconcileCommand(streams, System.getenv()));
+        commands.put("recover", () -> new RecoverCommand(streams));
+        commands.put("prepare", () -> new PrepareCommand(streams));
+        commands.put("version", () -> new VersionCommand(streams));
+        Supplier<Object> named = args.length == 0 ? null : commands.get(args[0]);
+        if (named != null) {
+            return List.of(named.get());
+        }
+        commands.put("help", HelpCommand::new);
+        return commands.values().stream().map(Supplier::get).toList();
+    }
+
+    private int failed(Exception e, String... args) {
+        if (e instanceof StartupException startup) {
+            return report(e, "nextval: " + e.getMessage(), startup.exitCode(), args);
+        }
+        if (e instanceof UnreadableTextException) {
+            return report(e, "nextval: " + e.getMessage(), StartupException.EXIT_USAGE, args);
+        }
+        String text = e instanceof SQLException sql ? SqlErrors.describe(sql) : "nextval: " + e;
+        return report(e, text, StartupException.EXIT_FAILURE, args);
+    }
+
+    private int report(Exception e, String text, int exitCode, String... args) {
+        streams.err().println(text);
+        if (verbose(args)) {
+            e.printStackTrace(streams.err());
+        }
+        return exitCode;
+    }
+
+    private static String usageText(ParameterException e) {
+        CommandLine command = e.getCommandLine();
+        List<String> known = new ArrayList<>(command.getCommandSpec().optionsMap().keySet());
+        known.addAll(command.getSubcommands().keySet());
+        String hint = "";
+        if (e instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            hint = NearestName.hint(unmatched.getUnmatched().get(0).replaceFirst("=.*", ""), known);
+        }
+        return e.getMessage()
+                + hint
+                + "; see "
+                + command.getCommandSpec().qualifiedName()
+                + " --help";
+    }
+
+    private static boolean verbose(String... args) {
+        return Arrays.asList(args).contains(RootCommand.VERBOSE);
+    }
+}

@@ -1,0 +1,79 @@
+package io.nextval.server.cli;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.core.status.Status;
+
+import io.nextval.server.cli.local.ServerProcess;
+import io.nextval.server.config.StartupException;
+
+import org.slf4j.LoggerFactory;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * What a process logs, how much, and where. A server goes by {@code conf/logback.xml} of the
+ * distribution, which is the operator's; the other commands write to standard error.
+ */
+public final class Logging {
+    /** The same as the distribution's file, for a process that bin/nextval did not start. */
+    public static final String RESOURCE = "io/nextval/server/cli/logback.xml";
+
+    public static final String FILE_PROPERTY = "logback.configurationFile";
+
+    /** The configuration takes its level from here. */
+    private static final String LEVEL_PROPERTY = "nextval.log.level";
+
+    /** What Logback tells of itself; {@link #check} reports it. */
+    private static final String STATUS_PROPERTY = "logback.statusListenerClass";
+
+    private static final String NO_STATUS = "ch.qos.logback.core.status.NopStatusListener";
+
+    private Logging() {}
+
+    /** Chooses level and configuration; must run before the first logger is made. */
+    public static void configure(String... args) {
+        boolean server = args.length > 0 && args[0].equals(ServerCommand.NAME);
+        if (System.getProperty(LEVEL_PROPERTY) == null) {
+            boolean verbose = Arrays.asList(args).contains(RootCommand.VERBOSE);
+            String quiet = server ? "INFO" : "ERROR";
+            System.setProperty(LEVEL_PROPERTY, verbose ? "DEBUG" : quiet);
+        }
+        if (System.getProperty(FILE_PROPERTY) == null) {
+            System.setProperty(FILE_PROPERTY, server ? operatorsFile() : RESOURCE);
+        }
+        if (System.getProperty(STATUS_PROPERTY) == null) {
+            System.setProperty(STATUS_PROPERTY, NO_STATUS);
+        }
+    }
+
+    private static String operatorsFile() {
+        String home = System.getProperty(ServerProcess.HOME_PROPERTY);
+        if (home == null) {
+            return RESOURCE;
+        }
+        Path file = Path.of(home, "conf", "logback.xml");
+        return Files.isReadable(file) ? file.toUri().toString() : RESOURCE;
+    }
+
+    /**
+     * Makes sure that the log is written as its configuration says.
+     *
+     * @throws StartupException if something in it is wrong, or a file of it cannot be written
+     */
+    static void check() {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
+            for (Status status : log.getStatusManager().getCopyOfStatusList()) {
+                if (status.getLevel() == Status.ERROR) {
+                    throw new StartupException(
+                            StartupException.EXIT_USAGE,
+                            "there is no log as "
+                                    + System.getProperty(FILE_PROPERTY)
+                                    + " wants it: "
+                                    + status.getMessage());
+                }
+            }
+        }
+    }
+}

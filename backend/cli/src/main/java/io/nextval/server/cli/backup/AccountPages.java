@@ -1,0 +1,155 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.state.Grid;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Reads the accounts of a cluster's sequences, a page at a time, as another cluster takes them. */
+public final class AccountPages {
+
+    /** 5b4221f3 lacks the last columns, and shows log times for dates. */
+    private static final int COLUMNS_WITH_DATES = 12;
+
+    private final Connection cluster;
+    private final DumpPages pages;
+
+    /** Takes a text of {@link AccountBatch}. */
+    public interface Sink {
+        void take(String packed) throws SQLException, IOException;
+    }
+
+    /**
+     * A sequence that keeps accounts.
+     *
+     * @param next its next number when its position was read; null if it had none left
+     * @param last the last number to read, since the sequence goes on meanwhile; null for all
+     */
+    public record Source(
+            QualifiedName name, long increment, @Nullable Long next, @Nullable Long last) {}
+
+    public AccountPages(Connection cluster) {
+        this.cluster = cluster;
+        this.pages = new DumpPages(cluster);
+    }
+
+    /** Gives all accounts, and after them the margin with this reason. */
+    public void read(Source source, String reason, Sink to) throws SQLException, IOException {
+        boolean up = source.increment() > 0;
+        String sql =
+                "SELECT * FROM nextval.numbers WHERE sequence_schema = ? AND sequence_name = ? AND number "
+                        + (up ? ">= ? ORDER BY number" : "<= ? ORDER BY number DESC")
+                        + " LIMIT ?";
+        long end = source.last() != null ? source.last() : up ? Long.MAX_VALUE : Long.MIN_VALUE;
+        Long forgotten = forgotten(source.name());
+        Long read = null;
+        Long from = up ? Long.MIN_VALUE : Long.MAX_VALUE;
+        while (from != null) {
+            List<AccountEntry> page =
+                    pages.page(
+                            sql,
+                            row -> entry(row, source.increment()),
+                            schema(source.name()),
+                            source.name().name(),
+                            from);
+            page.removeIf(entry -> up ? entry.last() > end : entry.last() < end);
+            from =
+                    page.isEmpty()
+                            ? null
+                            : new Grid(from, up ? 1 : -1).after(page.get(page.size() - 1).last());
+            if (read == null && forgotten != null && (up ? forgotten <= end : forgotten >= end)) {
+                page.add(0, AccountEntry.forgotten(forgotten));
+            }
+            if (!page.isEmpty()) {
+                read = page.get(page.size() - 1).last();
+                give(page, to);
+            }
+        }
+        Long first =
+                source.next() == null || read == null
+                        ? source.next()
+                        : new Grid(source.next(), source.increment()).after(read);
+        if (first != null) {
+            give(List.of(AccountEntry.margin(first, reason)), to);
+        }
+    }
+
+    private static void give(List<AccountEntry> entries, Sink to) throws SQLException, IOException {
+        for (String packed : new AccountBatch(false, entries).pack()) {
+            to.take(packed);
+        }
+    }
+
+    private static String schema(QualifiedName name) {
+        return Objects.requireNonNull(name.schema());
+    }
+
+    /** Read before the accounts, so that it lies before the first of them. */
+    private @Nullable Long forgotten(QualifiedName name) throws SQLException {
+        try (PreparedStatement query =
+                cluster.prepareStatement(
+                        "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?")) {
+            query.setString(1, schema(name));
+            query.setString(2, name.name());
+            try (ResultSet row = query.executeQuery()) {
+                return row.next() ? row.getObject(1, Long.class) : null;
+            }
+        } catch (SQLException e) {
+            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    private static AccountEntry entry(ResultSet row, long increment) throws SQLException {
+        boolean dated = row.getMetaData().getColumnCount() >= COLUMNS_WITH_DATES;
+        AccountEntry.Kind kind =
+                AccountEntry.Kind.valueOf(row.getString("state").toUpperCase(Locale.ROOT));
+        long number = row.getLong("number");
+        long last = number;
+        long step = 0;
+        if (kind == AccountEntry.Kind.SKIPPED) {
+            last = row.getLong("last_number");
+            // The increment may have been another when the range was skipped.
+            BigInteger distance = BigInteger.valueOf(last).subtract(BigInteger.valueOf(number));
+            long steps = row.getLong("count") - 1;
+            step = steps == 0 ? increment : distance.divide(BigInteger.valueOf(steps)).longValue();
+            step = AccountEntry.isRange(number, last, step) ? step : Long.signum(increment);
+        }
+        return new AccountEntry(
+                kind,
+                number,
+                last,
+                step,
+                dated ? millis(row, "drawn_at") : 0,
+                text(row, "drawn_by"),
+                text(row, "key"),
+                dated ? millis(row, "ended_at") : 0,
+                text(row, "ended_by"),
+                text(row, "reason"));
+    }
+
+    private static String text(ResultSet row, String column) throws SQLException {
+        return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    private static long millis(ResultSet row, String column) throws SQLException {
+        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
+        return time == null ? 0 : time.toInstant().toEpochMilli();
+    }
+}

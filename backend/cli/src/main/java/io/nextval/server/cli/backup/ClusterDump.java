@@ -1,0 +1,218 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.state.Grid;
+import io.nextval.sql.Parser;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.CreateSequence;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Writes a cluster as a script, a page of its sequences at a time.
+ *
+ * <p>What may name something is read before it: sequences before schemas, and both before users. So
+ * the script makes everything before it is named, also what others made while it was written.
+ *
+ * <p>The script sets no sequence. CREATE SEQUENCE says where it goes on, and fails if there is one
+ * already; one that is at its end is brought there by drawing or skipping its last value. So no
+ * load takes a sequence backwards, whatever is there.
+ */
+public final class ClusterDump {
+    private static final int NAMES_SHOWN_MAX = 5;
+
+    private final Connection cluster;
+    private final DumpPages pages;
+    private final long margin;
+    private final ChecksumWriter out;
+    private final List<AccountPages.Source> withAccounts = new ArrayList<>();
+    private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private final Set<String> users = new HashSet<>();
+    private final Set<String> schemas = new HashSet<>();
+    private final List<String> cut = new ArrayList<>();
+    private long sequences;
+    private long cuts;
+
+    private ClusterDump(Connection cluster, long margin, Writer out) {
+        this.cluster = cluster;
+        this.pages = new DumpPages(cluster);
+        this.margin = margin;
+        this.out = new ChecksumWriter(out);
+    }
+
+    /**
+     * Writes all of the cluster; nothing at all if it cannot be read.
+     *
+     * @param margin how many steps further than it is each sequence begins in the script
+     * @return what a person should know of it; empty if there is nothing
+     * @throws SQLException 42501 if the user is no superuser
+     */
+    public static String write(Connection cluster, long margin, Writer out)
+            throws SQLException, IOException {
+        ClusterDump dump = new ClusterDump(cluster, margin, out);
+        dump.write();
+        return dump.advice();
+    }
+
+    private void write() throws SQLException, IOException {
+        List<DumpPages.Sequence> page = pages.sequences("", "");
+        List<DumpPages.Item> newSchemas = unwritten("schema", schemas);
+        List<DumpPages.Item> newUsers = unwritten("user", users);
+        out.write(
+                DumpMarks.FIRST
+                        + "taken "
+                        + begun
+                        + "; sequences begin "
+                        + margin
+                        + " steps further on"
+                        + DumpMarks.CHECKED
+                        + "\n"
+                        + "-- Into an empty cluster: nextval sql -q -f FILE\n"
+                        + "-- Into one in use:       nextval import --from FILE\n");
+        writeAll(newUsers);
+        writeAll(newSchemas);
+        while (!page.isEmpty()) {
+            for (DumpPages.Sequence sequence : page) {
+                write(sequence);
+            }
+            DumpPages.Sequence last = page.get(page.size() - 1);
+            page = pages.sequences(last.schema(), last.item().name());
+            newSchemas = unwritten("schema", schemas);
+            writeAll(unwritten("user", users));
+            writeAll(newSchemas);
+        }
+        // Behind the sequences: a key whose number is beyond what was written of its sequence is
+        // left out when it is loaded.
+        KeyPages.read(cluster, keys -> out.write(keys.toSql() + ";\n"));
+        // After the keys, so that every key in the dump has its account there.
+        AccountPages accounts = new AccountPages(cluster);
+        for (AccountPages.Source source : withAccounts) {
+            accounts.read(
+                    source,
+                    reason(),
+                    packed -> out.write(new AddAccounts(source.name(), packed).toSql() + ";\n"));
+        }
+        String checksum = out.checksum();
+        out.write(
+                DumpMarks.LAST
+                        + counted(users.size(), "user")
+                        + ", "
+                        + counted(schemas.size(), "schema")
+                        + ", "
+                        + counted(sequences, "sequence")
+                        + DumpMarks.CHECKSUM
+                        + checksum
+                        + "\n");
+    }
+
+    private String reason() {
+        return "margin of a restore from the dump of " + begun;
+    }
+
+    private static String counted(long count, String what) {
+        return count + " " + what + (count == 1 ? "" : "s");
+    }
+
+    private List<DumpPages.Item> unwritten(String kind, Set<String> written) throws SQLException {
+        List<DumpPages.Item> items = pages.all(kind);
+        items.removeIf(item -> !written.add(item.name()));
+        return items;
+    }
+
+    private void writeAll(List<DumpPages.Item> items) throws IOException {
+        for (DumpPages.Item item : items) {
+            out.write(item.create().isEmpty() ? "" : item.create() + ";\n");
+            out.write(item.more());
+        }
+    }
+
+    private void write(DumpPages.Sequence sequence) throws IOException {
+        CreateSequence create;
+        SequenceDefinition definition;
+        try {
+            create = (CreateSequence) Parser.parse(sequence.item().create());
+            definition = create.options().resolve();
+        } catch (SqlException e) {
+            throw new IOException("a newer node says what this command does not know: " + e, e);
+        }
+        Position position =
+                Position.of(definition, sequence.lastValue(), sequence.called(), margin);
+        out.write(position.begin(create).toSql());
+        out.write(";\n");
+        if (position.ended()) {
+            String name = create.name().toSql().replace("'", "''");
+            out.write(
+                    definition.accounts()
+                            ? "SELECT advance('"
+                                    + name
+                                    + "', "
+                                    + position.value()
+                                    + ", '"
+                                    + reason()
+                                    + "');\n"
+                            : "SELECT nextval('" + name + "');\n");
+        }
+        if (definition.accounts()) {
+            Position now = Position.of(definition, sequence.lastValue(), sequence.called(), 0);
+            long step = definition.increment();
+            Long last =
+                    position.ended()
+                            ? (Long) position.value()
+                            : new Grid(position.value(), -Long.signum(step))
+                                    .after(position.value());
+            if (last != null) {
+                withAccounts.add(
+                        new AccountPages.Source(
+                                new QualifiedName(sequence.schema(), sequence.item().name()),
+                                step,
+                                now.ended() ? null : (Long) now.value(),
+                                last));
+            }
+        }
+        out.write(sequence.item().more());
+        out.write(startAt(create, definition.start()).toSql());
+        out.write(";\n");
+        sequences++;
+        if (position.cut()) {
+            cuts++;
+            if (cut.size() < NAMES_SHOWN_MAX) {
+                cut.add(create.name().toSql());
+            }
+        }
+    }
+
+    /** Makes RESTART begin where it does here. It comes last, which says that all is done. */
+    private static AlterSequence startAt(CreateSequence create, long start) {
+        return new AlterSequence(
+                create.name(),
+                false,
+                new SequenceOptions(null, start, null, null, null, null, null, null),
+                null);
+    }
+
+    private String advice() {
+        if (cuts == 0) {
+            return "";
+        }
+        long more = cuts - cut.size();
+        return "These have no more numbers left than the margin of "
+                + margin
+                + ", so they are at their end in the dump: "
+                + String.join(", ", cut)
+                + (more > 0 ? " and " + more + " more" : "")
+                + ". Widen their bounds, or choose a smaller --margin.";
+    }
+}

@@ -1,0 +1,164 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.config.StartupException;
+import io.nextval.server.text.TextFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.RandomAccessFile;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * The first and the last line of a dump. The last has the SHA-256 of all lines before it. A dump
+ * that was cut off or changed is not loaded, because what is missing in it would later start anew.
+ *
+ * <p>The checksum is that of the text in UTF-8 without carriage returns, so it survives a copy that
+ * changes the encoding or the line ends. Dumps of earlier releases have none.
+ */
+public final class DumpMarks {
+    static final String FIRST = "-- Nextval dump, ";
+    static final String LAST = "-- End of the Nextval dump: ";
+
+    /** Ends the first line of a dump that has a checksum. */
+    static final String CHECKED = "; with checksum";
+
+    static final String CHECKSUM = "; SHA-256 ";
+
+    /** What every restore and recovery tells the operator. */
+    public static final String LOST_KEYS =
+            "An idempotency key that was first used after %s is unknown here, and would get a new"
+                    + " number. Before clients resume, load such keys from the application's table"
+                    + " with nextval reconcile: see docs/backup.md.";
+
+    /** No mark is longer, in any encoding. */
+    private static final int BYTES_MAX = 512;
+
+    /** What an editor may write before the first line. */
+    private static final int ORDER_MARK_BYTES_MAX = 3;
+
+    private DumpMarks() {}
+
+    /**
+     * True if the file is a dump of Nextval.
+     *
+     * @throws StartupException if it is one, and not whole
+     */
+    public static boolean isDump(Path path, @Nullable Charset encoding) throws IOException {
+        return Files.isRegularFile(path) && check(path, path.toString(), encoding);
+    }
+
+    private static boolean check(Path path, String name, @Nullable Charset encoding)
+            throws IOException {
+        String head;
+        String last;
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            head = read(file, 0);
+            String end = read(file, Math.max(0, file.length() - BYTES_MAX)).stripTrailing();
+            last = end.substring(end.lastIndexOf('\n') + 1);
+        }
+        boolean hasChecksum = last.startsWith(LAST) && last.contains(CHECKSUM);
+        if (!begins(head) && !hasChecksum) {
+            return false;
+        } else if (!last.startsWith(LAST)) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    name
+                            + " is a dump that was cut off: sequences are missing in it. Use a whole one, which ends with the line \""
+                            + LAST
+                            + "…\"");
+        } else if ((hasChecksum || head.contains(CHECKED))
+                && !last.endsWith(CHECKSUM + checksum(path, encoding))) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    name
+                            + " is a damaged dump: it does not match its checksum, so nothing was loaded. Use another copy. If you edited it on purpose, delete its first and last line and run it with nextval sql -f");
+        }
+        return true;
+    }
+
+    private static boolean begins(String head) {
+        int at = head.indexOf(FIRST);
+        return at >= 0 && at <= ORDER_MARK_BYTES_MAX;
+    }
+
+    /** Of everything before the last line. */
+    private static String checksum(Path path, @Nullable Charset encoding) throws IOException {
+        ChecksumWriter text = new ChecksumWriter(Writer.nullWriter());
+        try (BufferedReader in = TextFile.open(path, encoding)) {
+            StringBuilder held = new StringBuilder();
+            char[] block = new char[1 << 16];
+            for (int read = in.read(block); read >= 0; read = in.read(block)) {
+                int passed = Math.max(0, held.append(block, 0, read).length() - BYTES_MAX);
+                text.append(held, 0, passed);
+                held.delete(0, passed);
+            }
+            text.append(held, 0, Math.max(0, held.lastIndexOf(LAST)));
+        }
+        return text.checksum();
+    }
+
+    /** Whether a stream begins as a dump does; it supports {@code mark}, and stays where it is. */
+    public static boolean begins(InputStream in) throws IOException {
+        in.mark(BYTES_MAX);
+        byte[] head = in.readNBytes(BYTES_MAX);
+        in.reset();
+        return begins(ascii(head));
+    }
+
+    /**
+     * The same for text; null unless it is a dump. A dump is read to its end and checked, since a
+     * stream cannot be read twice. Other text is not waited for.
+     *
+     * @return the dump, from a temporary file that is deleted when it is closed
+     */
+    public static @Nullable BufferedReader spooled(BufferedReader in, String name)
+            throws IOException {
+        in.mark(FIRST.length() + 1);
+        int same = 0;
+        while (same < FIRST.length() && in.read() == FIRST.charAt(same)) {
+            same++;
+        }
+        in.reset();
+        if (same < FIRST.length()) {
+            return null;
+        }
+        Path copy = spool(in, name);
+        return new BufferedReader(
+                new InputStreamReader(
+                        Files.newInputStream(copy, StandardOpenOption.DELETE_ON_CLOSE),
+                        StandardCharsets.UTF_8));
+    }
+
+    /** Copies a dump to a private temporary file in UTF-8, and checks it. */
+    public static Path spool(Reader in, String name) throws IOException {
+        Path copy = Files.createTempFile("nextval-dump-", ".sql");
+        copy.toFile().deleteOnExit();
+        try (Writer out = Files.newBufferedWriter(copy)) {
+            in.transferTo(out);
+        }
+        check(copy, name, null);
+        return copy;
+    }
+
+    /** The characters of ASCII there, in whatever encoding an editor left the file. */
+    private static String read(RandomAccessFile file, long from) throws IOException {
+        byte[] read = new byte[(int) Math.min(BYTES_MAX, file.length() - from)];
+        file.seek(from);
+        file.readFully(read);
+        return ascii(read);
+    }
+
+    private static String ascii(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+    }
+}

@@ -1,0 +1,105 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.sql.SqlState;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads what a cluster tells for its dump, as many rows at a time as one result has place for. */
+final class DumpPages {
+    private static final String SEQUENCES =
+            """
+            SELECT schema, name, create_statement, more_statements, last_value, is_called
+            FROM nextval.dump_sequences WHERE schema > ? OR schema = ? AND name > ?
+            ORDER BY schema, name LIMIT ?\
+            """;
+    private static final String CATALOG =
+            """
+            SELECT kind, name, create_statement, more_statements
+            FROM nextval.dump_catalog WHERE kind = ? AND name > ? ORDER BY name LIMIT ?\
+            """;
+    private static final int ROWS_MAX = 20_000;
+
+    private final Connection cluster;
+    private int rowsMax = ROWS_MAX;
+
+    /**
+     * A user or a schema.
+     *
+     * @param create the statement that makes it; empty if it is always there
+     * @param more statements about it, each with its semicolon
+     */
+    record Item(String name, String create, String more) {}
+
+    /**
+     * A sequence.
+     *
+     * @param lastValue the value drawn last, or the next one unless {@code called}
+     */
+    record Sequence(String schema, Item item, long lastValue, boolean called) {}
+
+    interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    DumpPages(Connection cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Those that come first behind a name; none at the end. */
+    List<Sequence> sequences(String schema, String name) throws SQLException {
+        return page(
+                SEQUENCES,
+                row -> new Sequence(row.getString(1), item(row), row.getLong(5), row.getBoolean(6)),
+                schema,
+                schema,
+                name);
+    }
+
+    /**
+     * All of them.
+     *
+     * @param kind {@code user} or {@code schema}
+     */
+    List<Item> all(String kind) throws SQLException {
+        List<Item> all = new ArrayList<>();
+        List<Item> page = page(CATALOG, DumpPages::item, kind, "");
+        while (!page.isEmpty()) {
+            all.addAll(page);
+            page = page(CATALOG, DumpPages::item, kind, all.get(all.size() - 1).name());
+        }
+        return all;
+    }
+
+    private static Item item(ResultSet row) throws SQLException {
+        return new Item(row.getString(2), row.getString(3), row.getString(4));
+    }
+
+    /** The rows of a query whose last parameter is a LIMIT. */
+    <T> List<T> page(String sql, RowReader<T> reader, Object... after) throws SQLException {
+        while (true) {
+            try (PreparedStatement query = cluster.prepareStatement(sql)) {
+                for (int i = 0; i < after.length; i++) {
+                    query.setObject(i + 1, after[i]);
+                }
+                query.setInt(after.length + 1, rowsMax);
+                List<T> page = new ArrayList<>();
+                try (ResultSet rows = query.executeQuery()) {
+                    while (rows.next()) {
+                        page.add(reader.read(rows));
+                    }
+                }
+                return page;
+            } catch (SQLException e) {
+                if (!SqlState.PROGRAM_LIMIT.equals(e.getSQLState()) || rowsMax == 1) {
+                    throw e;
+                }
+                rowsMax /= 2;
+            }
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddKeys;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** Reads the keys of a cluster, a part at a time, as statements that give them to another one. */
+public final class KeyPages {
+
+    /** Takes the keys of one sequence, some at a time. */
+    public interface Sink {
+        void take(AddKeys keys) throws SQLException, IOException;
+    }
+
+    private KeyPages() {}
+
+    /**
+     * Gives all keys; none of a cluster that knows none.
+     *
+     * @throws SQLException 42501 if the user is no superuser
+     */
+    public static void read(Connection cluster, Sink to) throws SQLException, IOException {
+        try (Statement statement = cluster.createStatement()) {
+            for (int part = 0; ; part++) {
+                try (ResultSet rows = statement.executeQuery("SHOW KEYS PART " + part)) {
+                    while (rows.next()) {
+                        QualifiedName name =
+                                new QualifiedName(rows.getString(1), rows.getString(2));
+                        to.take(new AddKeys(name, rows.getString(3)));
+                    }
+                } catch (SQLException e) {
+                    String state = String.valueOf(e.getSQLState());
+                    boolean older =
+                            part == 0
+                                    && (state.startsWith("426")
+                                            || state.equals(SqlState.UNDEFINED_OBJECT));
+                    if (older || state.equals(SqlState.INVALID_PARAMETER_VALUE)) {
+                        return;
+                    }
+                    throw e;
+                }
+            }
+        }
+    }
+}

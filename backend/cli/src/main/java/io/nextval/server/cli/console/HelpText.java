@@ -1,0 +1,276 @@
+package io.nextval.server.cli.console;
+
+import io.nextval.server.query.view.CatalogView;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What {@code \?} and {@code \h} print. */
+final class HelpText {
+    private static final String COMMANDS =
+            """
+            General
+              \\?                       this list
+              \\h [STATEMENT]           syntax of a statement, or their names
+              \\h VIEWS                 list the catalog views
+              \\conninfo                where this is connected
+              \\q                       end (also exit, quit, Ctrl-D)
+
+            Sequences and schemas (PATTERN: * any text, ? any character, SCHEMA.NAME)
+              \\ds [PATTERN]            list sequences
+              \\d [NAME]                describe a sequence
+              \\dn [PATTERN]            list schemas
+
+            Results
+              \\format [FORMAT]         table, csv, raw-csv or json; also \\pset format FORMAT
+              \\x [on|off]              a line for each value
+              \\timing [on|off]         time of each statement
+              \\watch [SEC] [c=TIMES]   run the last statement every SEC seconds (2)
+              \\o [FILE]                results to a file; without one back here
+
+            Input
+              \\i FILE                  run the statements of a file
+              \\echo TEXT               print a text
+              \\s                       print the history
+
+            A statement ends with a semicolon. Tab completes, Ctrl-R searches the history, Ctrl-C
+            cancels a statement or clears the line.\
+            """;
+
+    private static final Map<String, String> STATEMENTS = statements();
+
+    private HelpText() {}
+
+    static String commands() {
+        return COMMANDS;
+    }
+
+    /** The syntax of the statements whose name begins so; without a name, the names. */
+    static String statement(String name) {
+        String wanted = name.toUpperCase(Locale.ROOT).replaceAll("[\\s;]+", " ").strip();
+        if (wanted.isEmpty()) {
+            return "\\h STATEMENT shows the syntax of:\n  "
+                    + String.join("\n  ", STATEMENTS.keySet())
+                    + "\n\\h VIEWS lists the catalog views, and \\h VIEW_NAME shows the columns of one.";
+        } else if (wanted.equals("VIEWS")) {
+            return CatalogView.names().stream().sorted().collect(Collectors.joining("\n"));
+        } else if (!views(wanted).isEmpty()) {
+            return views(wanted);
+        }
+        String found =
+                STATEMENTS.entrySet().stream()
+                        .filter(
+                                entry ->
+                                        entry.getKey().startsWith(wanted)
+                                                || wanted.startsWith(entry.getKey() + " "))
+                        .map(Map.Entry::getValue)
+                        .distinct()
+                        .collect(Collectors.joining("\n\n"));
+        return found.isEmpty() ? "There is no help for " + wanted + "; \\h lists all." : found;
+    }
+
+    /** The names of the statements, as a user begins them. */
+    static List<String> topics() {
+        return List.copyOf(STATEMENTS.keySet());
+    }
+
+    /** The columns of the catalog views of this name, with a schema or without. */
+    private static String views(String name) {
+        return Stream.of(CatalogView.values())
+                .filter(
+                        view ->
+                                name.equalsIgnoreCase(view.viewName())
+                                        || name.equalsIgnoreCase(
+                                                view.schema() + "." + view.viewName()))
+                .map(
+                        view ->
+                                view.columns().stream()
+                                        .map(column -> column.name() + " " + column.typeName())
+                                        .collect(
+                                                Collectors.joining(
+                                                        "\n  ",
+                                                        "View "
+                                                                + view.schema()
+                                                                + "."
+                                                                + view.viewName()
+                                                                + ":\n  ",
+                                                        "")))
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static Map<String, String> statements() {
+        Map<String, String> statements = new TreeMap<>();
+        String options =
+                """
+                option: AS { smallint | integer | bigint } | INCREMENT [BY] n | START [WITH] n
+                      | MINVALUE n | NO MINVALUE | MAXVALUE n | NO MAXVALUE
+                      | CACHE n | NO CACHE | ORDER | NO ORDER | CYCLE | NO CYCLE
+                      | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS\
+                """;
+        statements.put(
+                "ADVANCE",
+                """
+                SELECT advance('name', n [, 'reason'])
+                Moves the sequence forward past n, never back, and keeps its idempotency keys.\
+                """);
+        statements.put(
+                "ALTER CLUSTER",
+                """
+                ALTER CLUSTER ADD HOST 'name'
+                ALTER CLUSTER REMOVE NODE name
+                ALTER CLUSTER SET REPLICAS { 3 | 5 | 7 }
+                EXPLAIN ALTER CLUSTER REMOVE NODE name tells what would follow.\
+                """);
+        statements.put(
+                "ALTER SEQUENCE",
+                """
+                ALTER SEQUENCE [IF EXISTS] name option … [RESTART [[WITH] n]]
+                ALTER SEQUENCE name QUOTA [KEYS limit] [ACCOUNTS limit]
+                ALTER SEQUENCE [IF EXISTS] name OWNER TO user
+                limit:  n | DEFAULT | UNLIMITED
+                """
+                        + options);
+        statements.put("COMMENT", "COMMENT ON SEQUENCE name IS { 'text' | NULL }");
+        statements.put("CREATE SCHEMA", "CREATE SCHEMA [IF NOT EXISTS] name");
+        statements.put(
+                "CREATE SEQUENCE", "CREATE SEQUENCE [IF NOT EXISTS] name [option …]\n" + options);
+        statements.put("DISCARD", "DISCARD { SEQUENCES | ALL }");
+        statements.put("DROP SCHEMA", "DROP SCHEMA [IF EXISTS] name, … [CASCADE | RESTRICT]");
+        statements.put("DROP SEQUENCE", "DROP SEQUENCE [IF EXISTS] name, … [CASCADE | RESTRICT]");
+        statements.put(
+                "EXPLAIN",
+                """
+                EXPLAIN SELECT nextval('name')
+                EXPLAIN ALTER CLUSTER REMOVE NODE name\
+                """);
+        statements.put(
+                "NEXTVAL",
+                """
+                SELECT nextval('name') [FROM generate_series(1, n)]
+                SELECT NEXT VALUE FOR name
+                SELECT currval('name'), lastval()\
+                """);
+        statements.put(
+                "NUMBER_FOR",
+                """
+                SELECT number_for('name', 'key')
+                The same idempotency key gets the same number, as long as the key is kept.\
+                """);
+        statements.put(
+                "SETVAL",
+                """
+                SELECT setval('name', n [, is_called])
+                Forgets the idempotency keys of a sequence without accounts; see \\h advance.\
+                """);
+        statements.put(
+                "SELECT",
+                """
+                SELECT … FROM pg_sequences [WHERE …] [ORDER BY …] [LIMIT n]
+                  also: nextval.sequences, nextval.nodes, nextval.numbers and more; \\h VIEWS lists all.\
+                """);
+        statements.put(
+                "SETTLE",
+                """
+                For sequences WITH ACCOUNTS:
+                SELECT settle('name', n, …)
+                SELECT void('name', n, …, 'reason')
+                SELECT settled('name')
+                SELECT forget('name', n)
+                SELECT … FROM nextval.numbers [WHERE …]\
+                """);
+        statements.put(
+                "SHOW",
+                """
+                SHOW SEQUENCES [FROM schema] [LIKE 'pattern']
+                SHOW { SCHEMAS | USERS | SETTINGS } [LIKE 'pattern']
+                SHOW { NODES | GROUPS }
+                SHOW GRANTS [ON SEQUENCE name]
+                SHOW CREATE SEQUENCE name
+                SHOW { variable | ALL }\
+                """);
+        addUsers(statements);
+        addSession(statements);
+        statements.put("DESCRIBE", "DESCRIBE name");
+        statements.put("VALUES", "VALUES (expression, …)");
+        statements.put("WITH", "WITH name AS (query), … SELECT …");
+        statements.put("TABLE", "TABLE view\nThe same as SELECT * FROM view.");
+        statements.put("CALL", "CALL NEXT VALUE FOR name");
+        sameAs(statements, "NEXTVAL", "CURRVAL", "LASTVAL");
+        sameAs(statements, "SETTLE", "SETTLED", "VOID", "FORGET");
+        return statements;
+    }
+
+    private static void addUsers(Map<String, String> statements) {
+        statements.put(
+                "CREATE USER", "CREATE USER [IF NOT EXISTS] name [PASSWORD 'text'] [SUPERUSER]");
+        statements.put(
+                "ALTER USER",
+                """
+                ALTER USER { name | CURRENT_USER }
+                  [PASSWORD { 'text' | NULL }] [SUPERUSER | NOSUPERUSER]\
+                """);
+        statements.put("DROP USER", "DROP USER [IF EXISTS] name, …");
+        String parts =
+                """
+                privilege:  USAGE | SELECT | UPDATE for sequences; USAGE | CREATE for schemas; ALL
+                object:     SEQUENCE name, … | ALL SEQUENCES IN SCHEMA name, … | SCHEMA name, …\
+                """;
+        statements.put(
+                "GRANT",
+                """
+                GRANT privilege, … ON object TO { user | PUBLIC }, …
+                GRANT pg_monitor TO user, …
+                """
+                        + parts);
+        statements.put(
+                "REVOKE",
+                """
+                REVOKE privilege, … ON object FROM { user | PUBLIC }, …
+                REVOKE pg_monitor FROM user, …
+                """
+                        + parts);
+    }
+
+    private static void addSession(Map<String, String> statements) {
+        statements.put(
+                "BEGIN",
+                """
+                { BEGIN | START TRANSACTION } [READ ONLY | READ WRITE] [ISOLATION LEVEL level]
+                { COMMIT | END | ROLLBACK | ABORT }
+                SAVEPOINT name | RELEASE name | ROLLBACK TO name
+                Only READ ONLY has an effect: ROLLBACK undoes nothing.\
+                """);
+        sameAs(
+                statements,
+                "BEGIN",
+                "START TRANSACTION",
+                "COMMIT",
+                "END",
+                "ROLLBACK",
+                "ABORT",
+                "SAVEPOINT",
+                "RELEASE");
+        statements.put(
+                "SET",
+                """
+                SET variable { TO | = } { value | DEFAULT }
+                SET search_path TO schema, …
+                SET TIME ZONE 'zone'
+                SET TRANSACTION { READ ONLY | READ WRITE }
+                SHOW ALL lists the variables.\
+                """);
+        statements.put("RESET", "RESET { variable | ALL }");
+        statements.put("USE", "USE schema");
+    }
+
+    private static void sameAs(Map<String, String> statements, String topic, String... others) {
+        for (String other : others) {
+            statements.put(other, Objects.requireNonNull(statements.get(topic)));
+        }
+    }
+}

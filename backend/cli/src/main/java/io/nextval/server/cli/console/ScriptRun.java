@@ -1,0 +1,184 @@
+package io.nextval.server.cli.console;
+
+import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.importing.script.Dialect;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Runs statements and console commands from text. It counts them, so that a person can be told how
+ * far it is and how it ended.
+ */
+public final class ScriptRun {
+    private static final int CREATIONS_MAX = 5_000;
+
+    /** What only a script for Nextval has. */
+    private static final Pattern OWN_WORDS =
+            Pattern.compile(
+                    "(?i)-- Nextval dump|\\b(number_for|advance|settled?)\\s*\\(|\\bWITH ACCOUNTS\\b");
+
+    /** A statement, and what is printed before its error. */
+    record Placed(String sql, String where) {}
+
+    private final SqlSession session;
+    private final MetaCommands commands;
+    private final boolean stopAtError;
+    private Runnable afterEach = () -> {};
+    private long done;
+    private long failed;
+    private boolean ended;
+    private boolean advised;
+
+    /**
+     * A run.
+     *
+     * @param stopAtError false if the statements behind one that fails are run too
+     */
+    public ScriptRun(SqlSession session, boolean stopAtError) {
+        this.session = session;
+        this.commands = new MetaCommands(session, stopAtError);
+        this.stopAtError = stopAtError;
+    }
+
+    /**
+     * A run whose console commands go on where others stopped: {@code \watch} knows the last one.
+     */
+    ScriptRun(SqlSession session, MetaCommands commands) {
+        this.session = session;
+        this.commands = commands;
+        this.stopAtError = commands.stopAtError();
+    }
+
+    /** How many statements and console commands a text has. */
+    public static long count(BufferedReader text) throws IOException {
+        StatementReader statements = new StatementReader(text);
+        long count = 0;
+        while (statements.next() != null) {
+            count++;
+        }
+        return count;
+    }
+
+    /** Called behind each statement. */
+    public void afterEach(Runnable action) {
+        afterEach = action;
+    }
+
+    /** How many statements have been run, failed ones included. */
+    public long done() {
+        return done;
+    }
+
+    public long failed() {
+        return failed;
+    }
+
+    /** Like {@link #run}, but a dump of Nextval is checked to its end before any of it runs. */
+    public boolean runChecked(BufferedReader text, @Nullable String name) throws IOException {
+        try (BufferedReader dump = DumpMarks.spooled(text, name == null ? "The input" : name)) {
+            if (dump == null) {
+                return run(text, name);
+            }
+            boolean more = run(dump, name);
+            if (failed == 0) {
+                session.output()
+                        .printError(
+                                "NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+            }
+            return more;
+        }
+    }
+
+    /**
+     * Runs all of the text.
+     *
+     * @param name of the file, printed with the line before each error; null for none
+     * @return false if no more is to be run: a statement failed, or {@code \q} came
+     */
+    public boolean run(BufferedReader text, @Nullable String name) throws IOException {
+        StatementReader statements = new StatementReader(text);
+        String sql = statements.next();
+        while (sql != null && !ended && !session.isCancelled()) {
+            if (name != null && isCreation(sql)) {
+                List<Placed> row = new ArrayList<>();
+                while (sql != null && isCreation(sql) && row.size() < CREATIONS_MAX) {
+                    row.add(new Placed(sql, name + ":" + statements.lines() + ": "));
+                    sql = statements.next();
+                }
+                create(row);
+            } else {
+                runOne(sql, name == null ? "" : name + ":" + statements.lines() + ": ");
+                sql = ended ? null : statements.next();
+            }
+            if (failed > 0 && !advised) {
+                advised = true;
+                advise(statements.beginning(), name);
+            }
+        }
+        return !ended;
+    }
+
+    /** The first statement that is not ours tells whether the text is another database's. */
+    private void advise(String beginning, @Nullable String name) {
+        List<Dialect> dialects = Dialect.of(beginning);
+        if (dialects.size() == 1 && !OWN_WORDS.matcher(beginning).find()) {
+            String file = name == null ? "FILE" : name;
+            session.output()
+                    .printError(
+                            "HINT:  this looks like a dump or a script of "
+                                    + dialects.get(0).words()
+                                    + ". To bring its sequences here, use nextval import --from "
+                                    + file);
+        }
+    }
+
+    /** Those in a row are created together, which is much quicker; not if each is to be timed. */
+    private boolean isCreation(String sql) {
+        return !session.display().timing()
+                && !sql.startsWith("\\")
+                && CommandTag.of(sql).equals("CREATE SEQUENCE");
+    }
+
+    private void create(List<Placed> row) {
+        int next = 0;
+        while (next < row.size() && !ended && !session.isCancelled()) {
+            int executed = session.runRow(row.subList(next, row.size()));
+            next += executed;
+            if (next < row.size()) {
+                next++;
+                executed++;
+                failed++;
+                ended = stopAtError;
+            }
+            for (int i = 0; i < executed; i++) {
+                done++;
+                afterEach.run();
+            }
+        }
+        commands.remember(row.get(next - 1).sql());
+    }
+
+    private void runOne(String sql, String where) throws IOException {
+        boolean success;
+        if (sql.startsWith("\\")) {
+            MetaCommands.Outcome outcome = commands.run(sql, where);
+            ended = outcome == MetaCommands.Outcome.QUIT;
+            success = outcome != MetaCommands.Outcome.FAILED;
+        } else {
+            commands.remember(sql);
+            success = session.run(sql, List.of(), "", where);
+        }
+        done++;
+        if (!success) {
+            failed++;
+            ended |= stopAtError;
+        }
+        afterEach.run();
+    }
+}

@@ -1,0 +1,156 @@
+package io.nextval.server.cli.console;
+
+import io.nextval.server.query.view.CatalogView;
+import io.nextval.wire.program.SessionVariable;
+
+import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
+import org.jline.reader.LineReader;
+import org.jline.reader.ParsedLine;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Completes console commands, keywords in the case that was begun, and names of sequences. */
+final class SqlCompleter implements Completer {
+    private static final List<String> FIRST =
+            HelpText.topics().stream()
+                    .filter(topic -> !Keywords.FUNCTIONS.contains(topic))
+                    .map(topic -> topic.equals("COMMENT") ? "COMMENT ON SEQUENCE" : topic)
+                    .toList();
+
+    /** Those of pg_catalog need no schema. */
+    private static final List<String> VIEWS =
+            CatalogView.names().stream()
+                    .flatMap(name -> Stream.of(name, name.replace("pg_catalog.", "")).distinct())
+                    .toList();
+
+    private static final List<String> VARIABLES =
+            Stream.of(SessionVariable.values()).map(SessionVariable::variable).toList();
+    private static final Set<String> BEFORE_VIEWS = Set.of("FROM", "JOIN", "TABLE");
+
+    private static final List<String> SHOWN =
+            List.of(
+                    "ALL",
+                    "CREATE SEQUENCE",
+                    "GRANTS",
+                    "GROUPS",
+                    "NODES",
+                    "SCHEMAS",
+                    "SEQUENCES",
+                    "SETTINGS",
+                    "USERS");
+
+    private static final List<String> OF_CLUSTER =
+            List.of("ADD HOST", "REMOVE NODE", "SET REPLICAS");
+
+    private static final List<String> FORMATS = List.of("table", "csv", "raw-csv", "json");
+    private static final List<String> SWITCH = List.of("on", "off");
+
+    private static final Set<String> BEFORE_NAMES =
+            Set.of("SEQUENCE", "DESCRIBE", "FOR", "EXISTS", "\\D", "\\DS");
+
+    private final KnownNames names;
+
+    SqlCompleter(KnownNames names) {
+        this.names = names;
+    }
+
+    @Override
+    public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
+        List<String> words = line.words();
+        String word = line.word();
+        if (line.wordIndex() == 0) {
+            if (word.startsWith("\\")) {
+                add(candidates, MetaCommands.names(), "");
+            } else {
+                add(candidates, FIRST, word);
+            }
+            return;
+        }
+        String first = words.get(0).toUpperCase(Locale.ROOT);
+        String before = words.get(words.size() - 2).toUpperCase(Locale.ROOT);
+        if (quoted(line)) {
+            names.get(word).forEach(name -> candidates.add(open(name)));
+            return;
+        }
+        switch (first) {
+            case "\\FORMAT" -> add(candidates, FORMATS, "");
+            case "\\PSET" -> add(candidates, before.equals("FORMAT") ? FORMATS : pset(before), "");
+            case "\\TIMING", "\\X" -> add(candidates, SWITCH, "");
+            case "\\D", "\\DS" -> add(candidates, names.get(word), "");
+            case "\\H", "\\HELP" -> {
+                add(candidates, HelpText.topics(), word);
+                add(candidates, VIEWS, "");
+            }
+            case "SHOW" -> {
+                add(candidates, before.equals("SHOW") ? SHOWN : names.get(word), word);
+                add(
+                        candidates,
+                        before.equals("SHOW") && !word.isEmpty() ? VARIABLES : List.of(),
+                        "");
+            }
+            default -> {
+                if (isNext(words, "ALTER", "CLUSTER")) {
+                    add(candidates, OF_CLUSTER, word);
+                } else if (isNext(words, "REMOVE", "NODE")) {
+                    add(candidates, names.nodes(), "");
+                } else if (words.size() == 2 && Set.of("CREATE", "ALTER", "DROP").contains(first)) {
+                    add(
+                            candidates,
+                            FIRST.stream()
+                                    .filter(topic -> topic.startsWith(first + " "))
+                                    .map(topic -> topic.substring(first.length() + 1))
+                                    .toList(),
+                            word);
+                } else if (BEFORE_VIEWS.contains(before) && !first.equals("REVOKE")) {
+                    add(candidates, VIEWS, "");
+                    add(candidates, List.of("GENERATE_SERIES"), word);
+                    add(candidates, names.get(word), "");
+                } else if (!first.startsWith("\\")) {
+                    if (words.size() == 2 && (first.equals("SET") || first.equals("RESET"))) {
+                        add(candidates, VARIABLES, "");
+                    }
+                    add(candidates, Keywords.ALL, word);
+                    if (!word.isEmpty() || BEFORE_NAMES.contains(before)) {
+                        add(candidates, names.get(word), "");
+                    }
+                }
+            }
+        }
+    }
+
+    /** Whether the last word, which is being typed, stands behind these two. */
+    private static boolean isNext(List<String> words, String first, String second) {
+        int last = words.size() - 1;
+        return last >= 2
+                && words.get(last - 2).equalsIgnoreCase(first)
+                && words.get(last - 1).equalsIgnoreCase(second);
+    }
+
+    private static List<String> pset(String before) {
+        return before.equals("EXPANDED") ? SWITCH : List.of("expanded", "format");
+    }
+
+    /** True if the word stands behind an open single quote. */
+    private static boolean quoted(ParsedLine line) {
+        int start = line.cursor() - line.wordCursor();
+        return start > 0 && line.line().charAt(start - 1) == '\'';
+    }
+
+    /** A word that no blank follows. */
+    private static Candidate open(String name) {
+        return new Candidate(name, name, null, null, null, null, false);
+    }
+
+    /** Words; keywords in lower case if what was typed is. */
+    private static void add(List<Candidate> candidates, List<String> words, String typed) {
+        boolean lower = !typed.isEmpty() && typed.equals(typed.toLowerCase(Locale.ROOT));
+        for (String word : words) {
+            String text = lower ? word.toLowerCase(Locale.ROOT) : word;
+            candidates.add(Keywords.FUNCTIONS.contains(word) ? open(text) : new Candidate(text));
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.server.cli.backup.AccountPages;
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.KeyPages;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AlterSequenceQuota;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** What an import takes from another Nextval cluster besides the positions of its sequences. */
+final class ClusterRecords implements Records {
+    private static final String REASON = "margin of an import from another cluster";
+
+    /** A sequence there, and its name here. */
+    private record Pair(
+            QualifiedName here, SourceSequence sequence, SequenceDefinition definition) {}
+
+    private final Connection source;
+
+    /** By the names there. */
+    private final Map<QualifiedName, Pair> pairs = new LinkedHashMap<>();
+
+    private final Map<String, SequenceDefinition> definitions = new HashMap<>();
+    private boolean keysDenied;
+
+    /**
+     * @param schema where the sequences go
+     */
+    ClusterRecords(Connection source, List<Finding> findings, String schema) throws SQLException {
+        this.source = source;
+        for (Finding finding : findings) {
+            if (finding instanceof SourceSequence sequence) {
+                QualifiedName there = NextvalCatalog.nameOf(sequence);
+                SequenceDefinition definition = Definitions.of(source, there);
+                if (definition != null) {
+                    pairs.put(
+                            there,
+                            new Pair(
+                                    new QualifiedName(schema, sequence.name()),
+                                    sequence,
+                                    definition));
+                    definitions.put(sequence.source(), definition);
+                }
+            }
+        }
+    }
+
+    /** All options of the sequences, by {@link Finding#source}. */
+    Map<String, SequenceDefinition> definitions() {
+        return definitions;
+    }
+
+    /** Whether the source's user may not read its keys; those of accounts come all the same. */
+    boolean keysDenied() {
+        return keysDenied;
+    }
+
+    @Override
+    public void read(Predicate<QualifiedName> wanted, Sink to) throws SQLException, IOException {
+        try {
+            KeyPages.read(
+                    source,
+                    keys -> {
+                        Pair pair = pairs.get(keys.name());
+                        if (pair != null && wanted.test(pair.here())) {
+                            to.keys(new AddKeys(pair.here(), keys.packed()));
+                        }
+                    });
+        } catch (SQLException e) {
+            if (!SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                throw e;
+            }
+            keysDenied = true;
+        }
+        AccountPages accounts = new AccountPages(source);
+        for (Map.Entry<QualifiedName, Pair> entry : pairs.entrySet()) {
+            Pair pair = entry.getValue();
+            SourceSequence sequence = pair.sequence();
+            if (pair.definition().accounts() && wanted.test(pair.here())) {
+                Long next =
+                        sequence.isPast(sequence.next())
+                                ? null
+                                : (Long) sequence.next().longValue();
+                accounts.read(
+                        new AccountPages.Source(
+                                entry.getKey(), pair.definition().increment(), next, null),
+                        REASON,
+                        packed -> to.accounts(new AddAccounts(pair.here(), packed)));
+            }
+        }
+    }
+
+    /** The statements that give sequences here the quotas that they have there. */
+    List<String> quotas(Predicate<QualifiedName> wanted) throws SQLException {
+        List<String> statements = new ArrayList<>();
+        try (java.sql.Statement query = source.createStatement();
+                ResultSet rows =
+                        query.executeQuery(
+                                "SELECT schema, name, keys_quota, accounts_quota FROM nextval.sequence_usage WHERE keys_quota <> 'default' OR accounts_quota <> 'default'")) {
+            while (rows.next()) {
+                Pair pair = pairs.get(new QualifiedName(rows.getString(1), rows.getString(2)));
+                if (pair != null && wanted.test(pair.here())) {
+                    statements.add(
+                            new AlterSequenceQuota(
+                                            pair.here(),
+                                            limit(rows.getString(3)),
+                                            limit(rows.getString(4)))
+                                    .toSql());
+                }
+            }
+        } catch (SQLException e) {
+            if (!SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
+                throw e;
+            }
+        }
+        return statements;
+    }
+
+    private static long limit(String text) {
+        return switch (text) {
+            case "default" -> AlterSequenceQuota.DEFAULT;
+            case "unlimited" -> AlterSequenceQuota.UNLIMITED;
+            default -> Long.parseLong(text);
+        };
+    }
+}

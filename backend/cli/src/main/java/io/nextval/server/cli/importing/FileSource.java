@@ -1,0 +1,150 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.server.cli.importing.script.Dialect;
+import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.importing.script.Found;
+import io.nextval.server.config.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeSet;
+
+/** A dump as a source: what it has, under the names that a live database's would get here. */
+final class FileSource {
+    /** Where the text has foreign bytes, in the form that the reader keeps them in. */
+    private static final char FIRST_BYTE = '\uDC80';
+
+    private static final char LAST_BYTE = '\uDCFF';
+
+    private final Dump dump;
+    private final ReadOptions options;
+
+    FileSource(Dump dump, ReadOptions options) {
+        this.dump = dump;
+        this.options = options;
+    }
+
+    /** What is in these schemas; without any, in all that the file has. */
+    List<Finding> read(List<String> schemas) {
+        for (String schema : schemas) {
+            if (dump.found().stream().noneMatch(found -> isIn(found, schema))) {
+                TreeSet<String> known = new TreeSet<>();
+                dump.found().stream()
+                        .filter(found -> !found.isUnreadPart())
+                        .forEach(found -> known.add(found.schema()));
+                throw new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "the file has no sequences in a schema '"
+                                + schema
+                                + "'; it has some in "
+                                + String.join(", ", known));
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        for (Found found : dump.found()) {
+            String name = name(found);
+            boolean in = schemas.isEmpty() || schemas.stream().anyMatch(s -> isIn(found, s));
+            if (found.isUnreadPart()) {
+                findings.add(new Unreadable("other sequences of the file", "?", found.doubt()));
+            } else if (in && options.wanted().test(name)) {
+                findings.add(finding(found, source(found), name));
+            }
+        }
+        return findings;
+    }
+
+    private static boolean isIn(Found found, String schema) {
+        return schema.equalsIgnoreCase(found.schema())
+                || schema.equalsIgnoreCase(found.database() + "." + found.schema());
+    }
+
+    private static String source(Found found) {
+        StringBuilder source = new StringBuilder(found.column() == null ? "sequence " : "column ");
+        for (String part : List.of(found.database(), found.schema())) {
+            source.append(part).append(part.isEmpty() ? "" : ".");
+        }
+        source.append(found.object());
+        return found.column() == null ? source.toString() : source + "." + found.column();
+    }
+
+    private String name(Found found) {
+        String column = found.column();
+        return column == null
+                ? fold(found.object())
+                : options.columnName(fold(found.object()), fold(column));
+    }
+
+    private String fold(String name) {
+        return switch (dump.dialect()) {
+            case POSTGRESQL, STANDARD -> name;
+            case MYSQL, SQL_SERVER -> Folding.AS_WRITTEN_THERE.fold(name);
+            case ORACLE, DB2, H2 -> Folding.UPPER_CASE_THERE.fold(name);
+        };
+    }
+
+    private Finding finding(Found found, String source, String name) {
+        if (name.chars().anyMatch(c -> c >= FIRST_BYTE && c <= LAST_BYTE)) {
+            String readable = name.replaceAll("[\uDC80-\uDCFF]", "?");
+            return new Unreadable(
+                    source.replaceAll("[\uDC80-\uDCFF]", "?"),
+                    readable,
+                    "the name is not in UTF-8; use --encoding, such as windows-1252 for Latin-1");
+        }
+        if (isAmbiguous(found)) {
+            return new Unreadable(
+                    source,
+                    name,
+                    "the file does not tell which database it is from, so the name may be "
+                            + name.toLowerCase(Locale.ROOT)
+                            + " here; say --dialect");
+        }
+        BigInteger next = found.next();
+        if (next == null) {
+            return new Unreadable(source, name, found.doubt());
+        }
+        try {
+            SourceSequence sequence =
+                    new SourceSequence(
+                            source,
+                            name,
+                            found.type(),
+                            found.increment(),
+                            found.minimum(),
+                            found.maximum(),
+                            found.cycle(),
+                            found.start(),
+                            last(found, next),
+                            next,
+                            found.doubt());
+            boolean compares = options.compareColumns() || !found.said();
+            @Nullable BigInteger extreme = sequence.ascending() ? found.greatest() : found.least();
+            return compares && extreme != null
+                    ? sequence.beyond(new BigDecimal(extreme))
+                    : sequence;
+        } catch (IllegalArgumentException e) {
+            return new Unreadable(source, name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** As a live database shows it: only PostgreSQL knows whether the value before was given. */
+    private @Nullable BigInteger last(Found found, BigInteger next) {
+        boolean fresh = next.equals(found.start());
+        return found.last() != null || fresh || dump.dialect() == Dialect.POSTGRESQL
+                ? found.last()
+                : next.subtract(found.increment());
+    }
+
+    /** A quoted name in capitals is another one here, by the database that wrote it. */
+    private boolean isAmbiguous(Found found) {
+        String name = found.object();
+        return dump.dialect() == Dialect.STANDARD
+                && found.quoted()
+                && name.equals(name.toUpperCase(Locale.ROOT))
+                && !name.equals(name.toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,89 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.server.cli.console.ProgressBar;
+import io.nextval.server.cli.importing.script.Dialect;
+import io.nextval.server.cli.importing.script.Dump;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/** The file that {@code import} reads; shows a person how far it is. */
+public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialect dialect) {
+    private static final long MEGABYTE = 1_000_000;
+
+    /** The file that {@code --from} names; null if it is the URL of a database. */
+    public static @Nullable Path path(String from) {
+        if (from.isBlank() || from.matches("(?is)(jdbc:|[a-z][a-z0-9+]+://).*")) {
+            return null;
+        }
+        Path path;
+        try {
+            path = Path.of(from.equals("-") ? "/dev/stdin" : from);
+        } catch (InvalidPathException e) {
+            return null;
+        }
+        String problem =
+                "does not exist; --from takes a file, or a URL such as jdbc:postgresql://…";
+        if (Files.isDirectory(path)) {
+            boolean archive = Files.exists(path.resolve("toc.dat"));
+            problem =
+                    archive
+                            ? "is an archive of pg_dump; pg_restore -f dump.sql "
+                                    + path
+                                    + " makes it plain SQL"
+                            : "is a directory; name the file";
+        } else if (Files.exists(path)) {
+            problem = Files.isReadable(path) ? "" : "cannot be read";
+        }
+        if (!problem.isEmpty()) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, "the file " + path + " " + problem);
+        }
+        return path;
+    }
+
+    public Dump read(InputStream file, boolean columns, Streams streams) throws IOException {
+        long size = Files.isRegularFile(path) ? Files.size(path) : -1;
+        ProgressBar bar =
+                streams.errTerminal()
+                        ? new ProgressBar(streams.err(), "MB", size / MEGABYTE)
+                        : null;
+        try (InputStream in = new Counted(file, bar)) {
+            return Dump.read(in, path.toString(), encoding, dialect, columns);
+        } finally {
+            if (bar != null) {
+                bar.clear();
+            }
+        }
+    }
+
+    /** Tells a bar how much was read. */
+    private static final class Counted extends FilterInputStream {
+        private final @Nullable ProgressBar bar;
+        private long bytes;
+
+        Counted(InputStream in, @Nullable ProgressBar bar) {
+            super(in);
+            this.bar = bar;
+        }
+
+        @Override
+        public int read(byte[] target, int from, int length) throws IOException {
+            int count = super.read(target, from, length);
+            bytes += Math.max(0, count);
+            if (bar != null) {
+                bar.update(bytes / MEGABYTE);
+            }
+            return count;
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.KeyIndex;
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.PackedKeys;
+import io.nextval.server.state.KeyId;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds out whether {@link Records} can be added to the sequences that a cluster has already, and
+ * changes nothing. The cluster itself compares accounts. It cannot find a key by its number, so the
+ * keys are compared here.
+ */
+final class RecordCheck implements Records.Sink {
+    private static final int NAMED_MAX = 8;
+
+    private final Connection cluster;
+    private final Predicate<QualifiedName> wanted;
+    private final Map<QualifiedName, Optional<SequenceDefinition>> definitions = new HashMap<>();
+    private final Map<QualifiedName, Set<String>> problems = new HashMap<>();
+    private final Set<QualifiedName> withMore = new HashSet<>();
+    private @Nullable Map<QualifiedName, KeyIndex> known;
+
+    private RecordCheck(Connection cluster, Predicate<QualifiedName> wanted) {
+        this.cluster = cluster;
+        this.wanted = wanted;
+    }
+
+    /** Why the records of a sequence must not be added, for each sequence that has a reason. */
+    static Map<QualifiedName, String> refusals(
+            Records records, Connection cluster, Predicate<QualifiedName> wanted)
+            throws SQLException, IOException {
+        RecordCheck check = new RecordCheck(cluster, wanted);
+        records.read(wanted, check);
+        Map<QualifiedName, String> refusals = new HashMap<>();
+        check.problems.forEach(
+                (name, named) ->
+                        refusals.put(
+                                name,
+                                String.join("; ", named)
+                                        + (check.withMore.contains(name) ? "; and more" : "")
+                                        + ". Leave it out with --exclude, or rename the sequence here first"));
+        return refusals;
+    }
+
+    private void note(QualifiedName name, String problem) {
+        Set<String> named = problems.computeIfAbsent(name, first -> new LinkedHashSet<>());
+        if (named.size() < NAMED_MAX) {
+            named.add(problem);
+        } else if (!named.contains(problem)) {
+            withMore.add(name);
+        }
+    }
+
+    private @Nullable SequenceDefinition definition(QualifiedName name) throws SQLException {
+        Optional<SequenceDefinition> found = definitions.get(name);
+        if (found == null) {
+            found = Optional.ofNullable(Definitions.of(cluster, name));
+            definitions.put(name, found);
+        }
+        return found.orElse(null);
+    }
+
+    @Override
+    public void keys(AddKeys keys) throws SQLException, IOException {
+        QualifiedName name = keys.name();
+        SequenceDefinition here = definition(name);
+        KeyIndex index = here == null ? null : index(name);
+        if (here == null || index == null) {
+            return;
+        }
+        for (ByteBuffer packed = PackedKeys.read(keys.packed()); packed.hasRemaining(); ) {
+            Long had = index.numberOf(new KeyId(packed.getLong(), packed.getLong()));
+            long number = packed.getLong();
+            packed.getInt();
+            if (had != null && had != number) {
+                note(
+                        name,
+                        "conflict: the key of number " + number + " has number " + had + " here");
+            } else if (had == null && !here.cycle() && index.hasNumber(number)) {
+                note(name, "conflict: number " + number + " has another key here");
+            }
+        }
+    }
+
+    private @Nullable KeyIndex index(QualifiedName name) throws SQLException, IOException {
+        try {
+            if (known == null) {
+                known = KeyIndex.of(cluster, wanted);
+            }
+            return known.get(name);
+        } catch (SQLException e) {
+            if (!SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                throw e;
+            }
+            note(name, "only a superuser can compare its keys with those here");
+            return null;
+        }
+    }
+
+    @Override
+    public void accounts(AddAccounts accounts) throws SQLException {
+        QualifiedName name = accounts.name();
+        SequenceDefinition here = definition(name);
+        if (here == null || withMore.contains(name)) {
+            return;
+        } else if (!here.accounts()) {
+            note(
+                    name,
+                    "it keeps accounts there, and needs ALTER SEQUENCE "
+                            + name.toSql()
+                            + " WITH ACCOUNTS here");
+            return;
+        }
+        try (java.sql.Statement statement = cluster.createStatement()) {
+            for (String packed :
+                    new AccountBatch(true, AccountBatch.unpack(accounts.packed()).entries())
+                            .pack()) {
+                statement.execute(new AddAccounts(name, packed).toSql());
+            }
+        } catch (SQLException e) {
+            if (!Set.of(
+                            SqlState.UNIQUE_VIOLATION,
+                            SqlState.INSUFFICIENT_PRIVILEGE,
+                            SqlState.INVALID_PARAMETER_VALUE)
+                    .contains(String.valueOf(e.getSQLState()))) {
+                throw e;
+            }
+            note(name, SqlErrorDetail.of(e).message());
+        }
+    }
+}

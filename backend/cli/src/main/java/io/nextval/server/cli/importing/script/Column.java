@@ -1,0 +1,144 @@
+package io.nextval.server.cli.importing.script;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A column of a file: what fills it, and how far its values go. Partitions share their parent's.
+ */
+final class Column {
+    String name;
+    String type = "";
+    boolean unsigned;
+
+    /** Kept for every column, since a later statement may make it a numbered one. */
+    final Extremes values = new Extremes();
+
+    /** Whether a row has NULL or 0, which MySQL replaces when the column becomes numbered. */
+    boolean blanks;
+
+    /** The counter of an identity or AUTO_INCREMENT column. */
+    @Nullable Counter identity;
+
+    /** Its default; several if tables that share the column have different ones. */
+    final List<Expression> defaults = new ArrayList<>();
+
+    /** Whether NULL stands for the default. */
+    boolean defaultOnNull;
+
+    /** Whether an INSERT without a list of columns leaves it out. */
+    boolean hidden;
+
+    /** Whether the database computes it from other columns. */
+    boolean generated;
+
+    /** Whether a parent table and its children share it. */
+    boolean shared;
+
+    /** The sequences that are dropped with it. */
+    final Set<Counter> owned = new LinkedHashSet<>();
+
+    /** A sequence that has the name which its own would have: some tools export a serial so. */
+    @Nullable Counter namesake;
+
+    Column(String name) {
+        this.name = name;
+    }
+
+    /**
+     * The sequences whose values it has: those of a default that is a bare draw, or without a
+     * default those that it owns. The values of {@code 2026000000 + nextval('s')} are not of s.
+     */
+    Set<Counter> sequences() {
+        Set<Counter> sequences = new LinkedHashSet<>(defaults.isEmpty() ? owned : Set.of());
+        if (namesake != null) {
+            sequences.add(namesake);
+        }
+        for (Expression expression : defaults) {
+            if (expression.kind() == Expression.Kind.DRAW) {
+                sequences.addAll(expression.draws());
+            }
+        }
+        return sequences;
+    }
+
+    void own(Counter sequence) {
+        owned.add(sequence);
+        sequence.owner = this;
+    }
+
+    /** A table that shares the column keeps the other tables' defaults. */
+    void setDefault(Expression expression) {
+        if (!shared) {
+            defaults.clear();
+        }
+        addDefault(expression);
+    }
+
+    void addDefault(Expression expression) {
+        if (defaults.stream().noneMatch(expression::isLike)) {
+            defaults.add(expression);
+        }
+    }
+
+    /** One row leaves the value to the database. */
+    void takeDefault(long line) {
+        if (identity != null) {
+            drawn(identity.draw(), line);
+        } else if (defaults.isEmpty()) {
+            blanks = true;
+        }
+        for (Expression expression : defaults) {
+            take(expression, line);
+        }
+    }
+
+    /** One row gives the value. */
+    void take(Expression value, long line) {
+        BigInteger drawn = value.runOnce(line);
+        switch (value.kind()) {
+            case LITERAL -> take(value.literal(), line);
+            case DRAW -> drawn(drawn, line);
+            case NULL, DEFAULT, EMPTY -> blanks = true;
+            case OTHER -> values.addUnknown(line, "a value of its column is computed");
+        }
+    }
+
+    void take(CharSequence literal, long line) {
+        blanks |= isZero(literal);
+        if (!values.add(literal)) {
+            values.addUnknown(line, "a value of its column is not a plain integer");
+        }
+    }
+
+    static boolean isZero(CharSequence literal) {
+        return literal.length() == 1 && literal.charAt(0) == '0';
+    }
+
+    private void drawn(@Nullable BigInteger value, long line) {
+        if (value == null) {
+            values.addUnknown(line, "a value of its column is drawn at an unknown position");
+        } else {
+            values.add(value);
+        }
+    }
+
+    /** An unknown number of rows leave the value to the database. */
+    void takeDefaults(Unknown why) {
+        if (identity != null) {
+            identity.lose(why);
+        }
+        defaults.forEach(expression -> expression.runOften(why));
+        blanks = true;
+        takeUnknown(why);
+    }
+
+    void takeUnknown(Unknown why) {
+        values.addUnknown(why.line(), why.cause());
+    }
+}

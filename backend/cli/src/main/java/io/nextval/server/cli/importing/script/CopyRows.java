@@ -1,0 +1,67 @@
+package io.nextval.server.cli.importing.script;
+
+import java.io.IOException;
+import java.util.List;
+
+/** The rows behind PostgreSQL's COPY: tabs between values, up to a line with {@code \.}. */
+final class CopyRows {
+    /** Longer than any number. */
+    private static final int KEPT_CHARS = 64;
+
+    private static final String NULL = "\\N";
+    private static final String WHAT = "the rows of COPY";
+
+    private final Characters in;
+    private final Spaces spaces;
+    private final List<Column> columns;
+    private final Runnable rowEnd;
+    private final StringBuilder value = new StringBuilder();
+
+    /**
+     * Rows.
+     *
+     * @param columns that the values are of, in their order
+     * @param rowEnd runs after each row
+     */
+    CopyRows(Characters in, Spaces spaces, List<Column> columns, Runnable rowEnd) {
+        this.rowEnd = rowEnd;
+        this.in = in;
+        this.spaces = spaces;
+        this.columns = columns;
+    }
+
+    /** Begins behind the semicolon. */
+    void read() throws IOException {
+        spaces.begin();
+        for (char c = spaces.readInside(WHAT); c != '\n'; c = spaces.readInside(WHAT)) {
+            // The rows begin on the next line.
+        }
+        while (!(in.peek() == '\\' && in.peek(1) == '.' && in.restIsBlank(2))) {
+            readRow();
+        }
+        in.skip(2);
+    }
+
+    private void readRow() throws IOException {
+        int column = 0;
+        value.setLength(0);
+        while (true) {
+            char c = spaces.readInside(WHAT);
+            if (c != '\t' && c != '\n') {
+                if (value.length() < KEPT_CHARS) {
+                    value.append(c);
+                }
+                continue;
+            }
+            if (column < columns.size() && !NULL.contentEquals(value)) {
+                columns.get(column).take(value, in.line() - (c == '\n' ? 1 : 0));
+            }
+            if (c == '\n') {
+                rowEnd.run();
+                return;
+            }
+            value.setLength(0);
+            column++;
+        }
+    }
+}

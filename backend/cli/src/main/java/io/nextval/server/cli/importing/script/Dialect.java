@@ -1,0 +1,179 @@
+package io.nextval.server.cli.importing.script;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Whose SQL a file is written in, with what that means for its names and quotes.
+ *
+ * <p>The first mark of each is what its own tool writes at the top of a dump, and decides alone.
+ */
+public enum Dialect {
+    POSTGRESQL(
+            "PostgreSQL",
+            "^-- PostgreSQL database (cluster )?dump",
+            "^\\\\(restrict|connect|\\.)",
+            "\\bpg_catalog\\.",
+            "::regclass\\b",
+            "^COPY .* FROM stdin",
+            "\\bstandard_conforming_strings\\b",
+            "\\bOWNER TO\\b",
+            "\\bOWNED BY\\b",
+            "\\bLANGUAGE '?plpgsql\\b",
+            "\\b(big|small)?serial\\b",
+            "^-- Adminer .* PostgreSQL\\b",
+            "\\bpg_get_serial_sequence\\b",
+            "^DO\\s+\\$",
+            "\\bsetval\\s*\\(\\s*'"),
+    MYSQL(
+            "MariaDB or MySQL",
+            "^-- (MySQL|MariaDB|phpMyAdmin SQL) dump",
+            "/\\*M?!\\d",
+            "`",
+            "\\bENGINE\\s*=",
+            "\\bAUTO_INCREMENT\\b",
+            "^DELIMITER\\b",
+            "\\bsetval\\s*\\(\\s*(?!pg_)[`a-z]"),
+    ORACLE(
+            "Oracle",
+            "^--  DDL for \\w+ ",
+            "^/[ \\t]*$",
+            "\\bVARCHAR2\\b",
+            "\\bNUMBER\\s*\\(",
+            "\\bNOORDER\\b",
+            "\\bNOKEEP\\b",
+            "\\b9{27,28}\\b",
+            "^(REM|PROMPT|SPOOL|WHENEVER)\\b",
+            "^SET (DEFINE|ECHO|FEEDBACK|SERVEROUTPUT|SQLBLANKLINES)\\b"),
+    SQL_SERVER(
+            "SQL Server",
+            "^/\\*{6} Object: ",
+            "^GO[ \\t]*$",
+            "\\[dbo\\]",
+            "\\]\\.\\[",
+            "\\bAS \\[\\w+\\]",
+            "\\bIDENTITY\\s*\\(\\s*\\d+\\s*,",
+            "\\bDBCC CHECKIDENT\\b",
+            "^SET (ANSI_NULLS|QUOTED_IDENTIFIER|IDENTITY_INSERT)\\b",
+            "\\bNVARCHAR\\b"),
+    DB2(
+            "DB2",
+            "^-- This CLP file was created using DB2LOOK",
+            "^CONNECT TO \\w+",
+            "\\bIN \"USERSPACE",
+            "\\bSTART WITH \\+\\d",
+            "\\bNO ORDER\\b",
+            "\\b(OCTETS|CODEUNITS32)\\)",
+            "^SET CURRENT SCHEMA\\b",
+            "^--#SET TERMINATOR\\b"),
+    H2(
+            "H2",
+            "^-- H2 \\d",
+            "^CREATE (MEMORY|CACHED) TABLE\\b",
+            "^CREATE USER IF NOT EXISTS .* SALT\\b",
+            "\\bSYSTEM_SEQUENCE_"),
+    /** SQL that says nothing of where it comes from. */
+    STANDARD("");
+
+    private static final int CERTAIN = 100;
+
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // toList makes it
+    private final List<Pattern> marks;
+
+    Dialect(String words, String... marks) {
+        this.words = words;
+        int flags = Pattern.MULTILINE | Pattern.CASE_INSENSITIVE;
+        this.marks = Arrays.stream(marks).map(mark -> Pattern.compile(mark, flags)).toList();
+    }
+
+    /** The database's name, for a person. */
+    public String words() {
+        return words;
+    }
+
+    /**
+     * Those that the beginning of a text speaks for most: one, or several if it cannot be told, or
+     * none.
+     */
+    public static List<Dialect> of(String beginning) {
+        List<Dialect> best = new ArrayList<>();
+        int most = 1;
+        for (Dialect dialect : values()) {
+            int found = dialect.marksIn(beginning);
+            if (found > most) {
+                best.clear();
+                most = found;
+            }
+            if (found == most) {
+                best.add(dialect);
+            }
+        }
+        return best;
+    }
+
+    /** Whether a text begins as the tool of this database begins its dumps. */
+    boolean isDump(String beginning) {
+        return !marks.isEmpty() && marks.get(0).matcher(beginning).find();
+    }
+
+    private int marksIn(String text) {
+        int found = 0;
+        for (Pattern mark : marks) {
+            if (mark.matcher(text).find()) {
+                found += mark.equals(marks.get(0)) ? CERTAIN : 1;
+            }
+        }
+        return found;
+    }
+
+    /** A name as the database there has it. */
+    String name(String text, boolean quoted) {
+        return switch (this) {
+            case POSTGRESQL, STANDARD -> quoted ? text : text.toLowerCase(Locale.ROOT);
+            // Old versions of db2look fill a schema's name up with blanks.
+            case DB2 -> quoted ? text.stripTrailing() : text.toUpperCase(Locale.ROOT);
+            case ORACLE, H2 -> quoted ? text : text.toUpperCase(Locale.ROOT);
+            case MYSQL, SQL_SERVER -> text;
+        };
+    }
+
+    /** Where names without a schema belong, unless the file says another one. */
+    String home() {
+        return switch (this) {
+            case POSTGRESQL -> "public";
+            case SQL_SERVER -> "dbo";
+            case H2 -> "PUBLIC";
+            case MYSQL, ORACLE, DB2, STANDARD -> "";
+        };
+    }
+
+    /** Two names of one thing are equal in this form. */
+    String key(String name) {
+        return this == MYSQL || this == SQL_SERVER ? name.toLowerCase(Locale.ROOT) : name;
+    }
+
+    /** Whether identity and serial columns have sequences of their own that SQL can name. */
+    boolean columnsHaveSequences() {
+        return this == POSTGRESQL || this == STANDARD;
+    }
+
+    /** Whether a draw moves the stored position to the end of a block of CACHE values. */
+    boolean storesCachedBlock() {
+        return this == POSTGRESQL || this == MYSQL || this == STANDARD;
+    }
+
+    /** Whether a dump's START is where the sequence is, unless it says another value. */
+    boolean startIsPosition() {
+        return this == ORACLE || this == H2;
+    }
+
+    /** Whether only values besides the START say how far a sequence is. */
+    boolean startIsOld() {
+        return this == SQL_SERVER || this == DB2;
+    }
+}

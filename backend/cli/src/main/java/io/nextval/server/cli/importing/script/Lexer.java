@@ -1,0 +1,538 @@
+package io.nextval.server.cli.importing.script;
+
+import io.nextval.server.text.UnreadableTextException;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * The words, names, texts and symbols of a script, one at a time. Statements end where the vendor's
+ * console would end them: at a semicolon, a {@code GO}, a lone slash, or what DELIMITER says. Of a
+ * long text only the beginning is kept.
+ */
+class Lexer {
+    /** What a token is. */
+    enum Kind {
+        WORD,
+        /** A name in quotes. */
+        NAME,
+        STRING,
+        SYMBOL,
+        /** A line for the vendor's console, such as {@code \connect shop}. */
+        COMMAND,
+        /** The end of a statement, or of the text. */
+        END
+    }
+
+    /** Longer than any name and any number. */
+    static final int KEPT_CHARS = 1024;
+
+    /** What begins a statement of SQL Server on a line of its own, without any end before. */
+    private static final Set<String> BEGINNERS =
+            Set.of(
+                    "SET",
+                    "USE",
+                    "DROP",
+                    "PRINT",
+                    "SELECT",
+                    "DELETE",
+                    "TRUNCATE",
+                    "DECLARE",
+                    "BULK",
+                    "GRANT",
+                    "DENY",
+                    "REVOKE");
+
+    /** What does so anywhere, except in a statement that grants or revokes it. */
+    private static final Set<String> CHANGERS =
+            Set.of(
+                    "CREATE",
+                    "ALTER",
+                    "INSERT",
+                    "UPDATE",
+                    "MERGE",
+                    "DBCC",
+                    "EXEC",
+                    "EXECUTE",
+                    "IF",
+                    "WHILE",
+                    "GOTO",
+                    "ROLLBACK");
+
+    /** After one of these, such a word goes on with the statement. */
+    private static final Set<String> CONTINUED =
+            Set.of(
+                    "OR",
+                    "THEN",
+                    "BULK",
+                    "FOR",
+                    "TABLE",
+                    "SEQUENCE",
+                    "COLUMN",
+                    "CONSTRAINT",
+                    "INDEX",
+                    "VIEW",
+                    "PROCEDURE",
+                    "FUNCTION",
+                    "TRIGGER",
+                    "SCHEMA",
+                    "DATABASE");
+
+    private static final int SHOWN_CHARS_MAX = 40;
+
+    /** Lines for SQL*Plus, which need no semicolon and may have odd quotes. */
+    private static final Set<String> SQL_PLUS =
+            Set.of(
+                    "REM",
+                    "REMARK",
+                    "PROMPT",
+                    "SPOOL",
+                    "SET",
+                    "WHENEVER",
+                    "CONNECT",
+                    "CONN",
+                    "DEFINE",
+                    "UNDEFINE",
+                    "EXIT",
+                    "QUIT",
+                    "START",
+                    "HOST",
+                    "COLUMN",
+                    "COL",
+                    "TTITLE",
+                    "BTITLE",
+                    "SHOW",
+                    "DESC",
+                    "DESCRIBE",
+                    "VARIABLE",
+                    "VAR",
+                    "ACCEPT",
+                    "PAUSE",
+                    "CLEAR",
+                    "BREAK",
+                    "EXEC",
+                    "EXECUTE",
+                    "DISCONNECT");
+
+    private final Characters in;
+    private final Spaces spaces;
+    private final Dialect dialect;
+    private final String file;
+    private final StringBuilder text = new StringBuilder();
+    private Kind kind = Kind.END;
+    private Kind heldKind = Kind.END;
+    private char quote;
+
+    private boolean held;
+    private boolean again;
+    private boolean ended;
+    private boolean batchEnd;
+    private boolean escapes;
+    private boolean repeatedBatch;
+    private long line = 1;
+    private String firstWord = "";
+    private String previousWord = "";
+    private int depth;
+
+    Lexer(Characters in, Dialect dialect, String file) {
+        this.in = in;
+        this.dialect = dialect;
+        this.file = file;
+        this.spaces = new Spaces(in, dialect, file);
+        this.escapes = dialect == Dialect.MYSQL;
+    }
+
+    /** Begins in the middle of a statement, to read a part of one. */
+    void withinStatement() {
+        kind = Kind.WORD;
+    }
+
+    /** The characters after the token, up to a space; they stay. */
+    String ahead() throws IOException {
+        return in.ahead();
+    }
+
+    /** Collects the words from the next token on, until {@link #stopRecording}. */
+    Words record() {
+        Words words = new Words();
+        if (again) {
+            words.add(text());
+        }
+        in.record(words);
+        return words;
+    }
+
+    void stopRecording() {
+        in.record(null);
+    }
+
+    /** Whether the first token of the next statement has been read already. */
+    boolean hasReadOn() {
+        return held;
+    }
+
+    /** Whether a backslash in a text takes the next character as it is, from here on. */
+    void escapes(boolean on) {
+        escapes = on;
+    }
+
+    /** The line that the token begins on. */
+    long line() {
+        return line;
+    }
+
+    /** The token for a message. */
+    String shown() {
+        return kind == Kind.END ? "its end" : shown(text());
+    }
+
+    static String shown(String token) {
+        String printable = token.replaceAll("[\\p{Cntrl}\\p{Cs}]", "?");
+        return '"'
+                + (printable.length() > SHOWN_CHARS_MAX
+                        ? printable.substring(0, SHOWN_CHARS_MAX) + "…"
+                        : printable)
+                + '"';
+    }
+
+    /** An error about the whole file. */
+    UnreadableTextException refusal(String problem) {
+        return new UnreadableTextException(file + " " + problem);
+    }
+
+    boolean isName() {
+        return kind == Kind.WORD || kind == Kind.NAME;
+    }
+
+    boolean isNumber() {
+        return kind == Kind.WORD && isDigit(text.charAt(0));
+    }
+
+    /** In MySQL a value in double quotes is a string too. */
+    boolean isString() {
+        return kind == Kind.STRING
+                || (kind == Kind.NAME && dialect == Dialect.MYSQL && quote == '"');
+    }
+
+    /** Whether the token ends an item of a list in so many parentheses. */
+    boolean endsItem(int listDepth) {
+        return kind == Kind.END || depth < listDepth || (depth == listDepth && isSymbol(','));
+    }
+
+    /** Whether a GO with a count has come since the last call. */
+    boolean isRepeatedBatch() {
+        boolean repeated = repeatedBatch;
+        repeatedBatch = false;
+        return repeated;
+    }
+
+    /** Whether statements end at something else than a semicolon. */
+    boolean hasOwnDelimiter() {
+        return !spaces.delimiter().equals(";");
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    /** The word, the name without its quotes, the text, or the symbol. */
+    String text() {
+        return text.toString();
+    }
+
+    /** The same, valid until the next token. */
+    CharSequence view() {
+        return text;
+    }
+
+    /** The word in upper case; empty if the token is none. */
+    String word() {
+        return kind == Kind.WORD ? text.toString().toUpperCase(Locale.ROOT) : "";
+    }
+
+    boolean isSymbol(char symbol) {
+        return kind == Kind.SYMBOL && text.charAt(0) == symbol;
+    }
+
+    /** How many parentheses are open behind the token. */
+    int depth() {
+        return depth;
+    }
+
+    /** Whether the statement ended together with its batch, at GO or at the end of the text. */
+    boolean isBatchEnd() {
+        return kind == Kind.END && batchEnd;
+    }
+
+    boolean isTextEnd() {
+        return ended;
+    }
+
+    /** Whether the last line of a tool that writes one has come. */
+    boolean hasLastLine() {
+        return spaces.hasLastLine();
+    }
+
+    /** Moves to the first token of the next statement; false if that is empty. */
+    boolean begin() throws IOException {
+        again = false;
+        if (held) {
+            held = false;
+            kind = heldKind;
+        } else {
+            scan(true);
+        }
+        firstWord = dialect == Dialect.SQL_SERVER ? word() : "";
+        return kind != Kind.END;
+    }
+
+    /** Moves to the next token; false at the end of the statement, and from there on. */
+    boolean next() throws IOException {
+        if (again || kind == Kind.END) {
+            again = false;
+        } else {
+            scan(false);
+        }
+        return kind != Kind.END;
+    }
+
+    /** Makes {@link #next} give the token once more. */
+    void back() {
+        again = true;
+    }
+
+    /** Ends the statement: what comes next, or was given back, begins another one. */
+    void endHere() {
+        held |= again;
+        heldKind = kind;
+        again = false;
+        batchEnd = false;
+        kind = Kind.END;
+        depth = 0;
+    }
+
+    UnreadableTextException placeholder(String text) {
+        return refusal(
+                "has the unresolved placeholder "
+                        + shown(text)
+                        + " in line "
+                        + line
+                        + "; replace the placeholders, or import from the database");
+    }
+
+    private void scan(boolean fresh) throws IOException {
+        previousWord = dialect == Dialect.SQL_SERVER ? word() : "";
+        text.setLength(0);
+        boolean first = spaces.skip();
+        line = in.line();
+        int c = in.peek();
+        if (c == Characters.END) {
+            ended = true;
+            end(0, true);
+        } else if (in.begins(spaces.delimiter())) {
+            end(spaces.delimiter().length(), false);
+        } else if (isAtAlone(c) || (first && c == '/' && slashEnds() && in.restIsBlank(1))) {
+            end(1, c == '/');
+        } else if (isPlaceholder()) {
+            throw placeholder(in.ahead());
+        } else if (c == '\\' && !fresh && dialect.columnsHaveSequences()) {
+            end(0, false); // a command of psql, such as \gexec, ends the statement
+        } else if (fresh && (c == '\\' || (first && (c == '@' || c == ':' || c == '!')))) {
+            restOfLine();
+        } else if (c == '\'') {
+            quoted(Kind.STRING, '\'', escapes);
+        } else if (c == '"' || c == '`') {
+            quoted(Kind.NAME, (char) c, dialect == Dialect.MYSQL);
+        } else if (c == '[' && dialect == Dialect.SQL_SERVER) {
+            quoted(Kind.NAME, ']', false);
+        } else if (c == '$' && spaces.skipDollarQuote()) {
+            kind = Kind.STRING;
+        } else if (isWordPart(c)) {
+            word(fresh, first);
+        } else {
+            symbol();
+        }
+    }
+
+    /** Flyway's {@code ${name}}, sqlcmd's {@code $(name)} and the marks of template engines. */
+    private boolean isPlaceholder() throws IOException {
+        int c = in.peek();
+        int next = c == '$' || c == '{' ? in.peek(1) : 0;
+        return next == '{'
+                || (c == '{' && next == '%')
+                || (next == '(' && c == '$' && dialect != Dialect.ORACLE);
+    }
+
+    /** Scripts for DB2 end statements so, if they have bodies with semicolons. */
+    private boolean isAtAlone(int c) throws IOException {
+        return c == '@' && dialect == Dialect.DB2 && in.restIsBlank(1);
+    }
+
+    private boolean slashEnds() {
+        return dialect == Dialect.ORACLE || dialect == Dialect.STANDARD;
+    }
+
+    private void end(int length, boolean batch) throws IOException {
+        in.skip(length);
+        kind = Kind.END;
+        depth = 0;
+        batchEnd = batch;
+    }
+
+    private void symbol() throws IOException {
+        char c = (char) in.read();
+        kind = Kind.SYMBOL;
+        text.append(c);
+        if (c == '(' || c == '[') {
+            depth++;
+        } else if ((c == ')' || c == ']') && depth > 0) {
+            depth--;
+        }
+    }
+
+    private void word(boolean fresh, boolean first) throws IOException {
+        kind = Kind.WORD;
+        boolean number = isDigit(in.peek());
+        for (int c = in.peek(); isWordPart(c) || (number && c == '.'); c = in.peek()) {
+            if (spaces.isDelimiter(c) || isAtAlone(c) || isPlaceholder()) {
+                break;
+            }
+            keep((char) in.read());
+        }
+        boolean quoted = in.peek() == '\'' || in.peek() == '&';
+        if ((quoted && text.length() <= 2 && prefixed(word()))
+                || !(first || dialect == Dialect.SQL_SERVER)) {
+            return;
+        }
+        String word = word();
+        if (dialect == Dialect.SQL_SERVER) {
+            if (first && word.equals("GO")) {
+                restOfLine();
+                repeatedBatch |= text().matches("(?is)GO\\s+\\d.*");
+                end(0, true);
+            } else if (!fresh && depth == 0 && beginsStatement(word, first)) {
+                back();
+                endHere();
+            }
+        } else if (fresh
+                && (word.equals("DELIMITER")
+                        || (dialect == Dialect.ORACLE && SQL_PLUS.contains(word)))) {
+            restOfLine();
+            if (word.equals("DELIMITER")) {
+                spaces.delimiter(text().substring(word.length()).strip());
+            }
+        }
+    }
+
+    /** SQL Server needs no semicolon between statements. */
+    private boolean beginsStatement(String word, boolean first) throws IOException {
+        if (CHANGERS.contains(word)
+                && !first
+                && (CONTINUED.contains(previousWord)
+                        || Set.of("GRANT", "DENY", "REVOKE").contains(firstWord))) {
+            return false;
+        } else if (!CHANGERS.contains(word) && !(first && BEGINNERS.contains(word))) {
+            return false;
+        }
+        String next = Words.first(in.ahead());
+        return switch (word) {
+            case "ALTER", "DROP" -> !next.equals("column") && !next.equals("constraint");
+            case "UPDATE" -> !Set.of("cascade", "no", "set", "statistics").contains(next);
+            case "SET" -> !firstWord.equals("UPDATE") || next.equals("identity_insert");
+            default -> true;
+        };
+    }
+
+    /** Texts and names with letters in front: N'…', E'…', Q'[…]', U&"…". */
+    private boolean prefixed(String prefix) throws IOException {
+        int c = in.peek();
+        if (c == '&' && prefix.equals("U") && (in.peek(1) == '\'' || in.peek(1) == '"')) {
+            in.read();
+            text.setLength(0);
+            boolean string = in.peek() == '\'';
+            quoted(string ? Kind.STRING : Kind.NAME, (char) in.peek(), false);
+            String plain = Unicode.unescape(text());
+            text.setLength(0);
+            text.append(plain);
+            return true;
+        }
+        if (c != '\'') {
+            return false;
+        }
+        switch (prefix) {
+            case "N", "B", "X", "E" -> {
+                text.setLength(0);
+                quoted(Kind.STRING, '\'', escapes || prefix.equals("E"));
+            }
+            case "Q", "NQ" -> {
+                in.read();
+                text.setLength(0);
+                int close = Unicode.closing(in.read());
+                while (!(in.peek() == close && in.peek(1) == '\'')) {
+                    keep(spaces.readInside("a text"));
+                }
+                in.skip(2);
+                kind = Kind.STRING;
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void quoted(Kind what, char close, boolean escapes) throws IOException {
+        kind = what;
+        quote = close;
+        in.read();
+        spaces.begin();
+        while (true) {
+            char c = spaces.readInside(what == Kind.STRING ? "a text" : "a name");
+            if (c == close) {
+                if (in.peek() != close) {
+                    return;
+                }
+                in.read();
+            } else if (c == '\\' && escapes) {
+                c = spaces.readInside("a text");
+            }
+            keep(c);
+        }
+    }
+
+    /** The rest of the line, behind what is kept already. */
+    private void restOfLine() throws IOException {
+        kind = Kind.COMMAND;
+        for (int c = in.peek(); c != '\n' && c != Characters.END; c = in.peek()) {
+            keep((char) in.read());
+        }
+    }
+
+    private void keep(char c) {
+        if (text.length() < KEPT_CHARS) {
+            text.append(c);
+        }
+    }
+
+    /** Reads the rows after a COPY that has ended. */
+    void copyRows(List<Column> columns, Runnable rowEnd) throws IOException {
+        new CopyRows(in, spaces, columns, rowEnd).read();
+    }
+
+    private static boolean isDigit(int c) {
+        return c >= '0' && c <= '9';
+    }
+
+    private static boolean isWordPart(int c) {
+        return (c >= 'a' && c <= 'z')
+                || (c >= 'A' && c <= 'Z')
+                || isDigit(c)
+                || c == '_'
+                || c == '$'
+                || c == '#'
+                || c == '@'
+                || (c >= 0x80 && !Spaces.isSpace(c));
+    }
+}

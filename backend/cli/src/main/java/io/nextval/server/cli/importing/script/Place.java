@@ -1,0 +1,45 @@
+package io.nextval.server.cli.importing.script;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/**
+ * Where something is in the databases of a file.
+ *
+ * @param parts database, schema and object, the first two empty if unknown
+ * @param column null for a table or a sequence
+ */
+record Place(List<String> parts, @Nullable String column) {
+    String database() {
+        return parts.get(0);
+    }
+
+    String schema() {
+        return parts.get(1);
+    }
+
+    String object() {
+        return parts.get(2);
+    }
+
+    Place withSchema(String name) {
+        return new Place(List.of(database(), name, object()), column);
+    }
+
+    /** Another object in the same schema. */
+    Place withObject(String name) {
+        return new Place(List.of(database(), schema(), name), null);
+    }
+
+    Place withColumn(String name) {
+        return new Place(parts, name);
+    }
+
+    /** Equal for two names of one thing. */
+    Place key(Dialect dialect) {
+        return new Place(
+                parts.stream().map(dialect::key).toList(),
+                column == null ? null : dialect.key(column));
+    }
+}

@@ -1,0 +1,182 @@
+package io.nextval.server.cli.importing.script;
+
+import io.nextval.server.text.UnreadableTextException;
+
+import java.io.IOException;
+import java.util.regex.Pattern;
+
+/** What is between tokens, and the ends of texts: blanks, comments, dollar quotes, delimiters. */
+final class Spaces {
+    /** A version that no server has: MariaDB's way to write a comment for its client. */
+    private static final int NO_VERSION = 999_999;
+
+    private static final int TAG_CHARS_MAX = 64;
+    private static final String TERMINATOR = "#SET TERMINATOR ";
+
+    private static final Pattern LAST_LINE =
+            Pattern.compile("^ (Dump completed|PostgreSQL database (cluster )?dump complete)");
+
+    private final Characters in;
+    private final Dialect dialect;
+    private final String file;
+    private String delimiter = ";";
+    private boolean conditional;
+    private boolean begun;
+    private boolean lastLine;
+    private long openedAt;
+
+    Spaces(Characters in, Dialect dialect, String file) {
+        this.in = in;
+        this.dialect = dialect;
+        this.file = file;
+    }
+
+    /** Whether there was the line that the tools of PostgreSQL and MariaDB write at the end. */
+    boolean hasLastLine() {
+        return lastLine;
+    }
+
+    /** What ends a statement. */
+    String delimiter() {
+        return delimiter;
+    }
+
+    /** Whether the next character, which is this one, begins the delimiter. */
+    boolean isDelimiter(int c) throws IOException {
+        return c == delimiter.charAt(0) && in.begins(delimiter);
+    }
+
+    void delimiter(String text) {
+        delimiter = text.isEmpty() ? ";" : text;
+    }
+
+    /** Skips what separates tokens; true if the next one is the first on its line. */
+    boolean skip() throws IOException {
+        boolean first = !begun;
+        begun = true;
+        while (true) {
+            int c = in.peek();
+            if (c == Characters.END) {
+                return first;
+            } else if (isSpace(c)) {
+                first |= c == '\n';
+                in.read();
+            } else if (c == '-' && in.peek(1) == '-' && isLineComment()) {
+                in.skip(2);
+                skipLine();
+            } else if (c == '#' && dialect == Dialect.MYSQL) {
+                skipLine();
+            } else if (c == '/' && in.peek(1) == '*') {
+                comment();
+            } else if (c == '*' && conditional && in.peek(1) == '/') {
+                in.skip(2);
+                conditional = false;
+            } else {
+                return first;
+            }
+        }
+    }
+
+    /** Text that was copied from a page has spaces that do not break, and marks within. */
+    static boolean isSpace(int c) {
+        return c <= ' ' || c == 0xA0 || c == 0xFEFF;
+    }
+
+    private boolean isLineComment() throws IOException {
+        return dialect != Dialect.MYSQL || isSpace(in.peek(2));
+    }
+
+    private void skipLine() throws IOException {
+        if (dialect == Dialect.DB2 && in.begins(TERMINATOR)) {
+            in.skip(TERMINATOR.length());
+            StringBuilder text = new StringBuilder();
+            while (in.peek() > ' ' && text.length() < TAG_CHARS_MAX) {
+                text.append((char) in.read());
+            }
+            delimiter(text.toString());
+        }
+        StringBuilder text = new StringBuilder();
+        for (int c = in.peek(); c != '\n' && c != Characters.END; c = in.peek()) {
+            if (text.length() < TAG_CHARS_MAX) {
+                text.append((char) c);
+            }
+            in.read();
+        }
+        lastLine |= LAST_LINE.matcher(text).find();
+    }
+
+    /** MySQL runs what is in a comment that begins with an exclamation mark and a version. */
+    private void comment() throws IOException {
+        begin();
+        in.skip(2);
+        if (dialect == Dialect.MYSQL && (in.peek() == '!' || in.begins("M!"))) {
+            in.skip(in.peek() == '!' ? 1 : 2);
+            int version = 0;
+            while (in.peek() >= '0' && in.peek() <= '9') {
+                version = Math.min(NO_VERSION, version * 10 + in.read() - '0');
+            }
+            conditional = version < NO_VERSION;
+            if (conditional) {
+                return;
+            }
+        }
+        boolean nests = dialect != Dialect.MYSQL && dialect != Dialect.ORACLE;
+        int depth = 1;
+        while (depth > 0) {
+            char c = readInside("a comment");
+            if (c == '*' && in.peek() == '/') {
+                in.read();
+                depth--;
+            } else if (nests && c == '/' && in.peek() == '*') {
+                in.read();
+                depth++;
+            }
+        }
+    }
+
+    /** Skips a text such as {@code $body$…$body$}, if one begins here. */
+    boolean skipDollarQuote() throws IOException {
+        if (dialect == Dialect.MYSQL || dialect == Dialect.ORACLE || dialect == Dialect.DB2) {
+            return false;
+        }
+        StringBuilder tag = new StringBuilder("$");
+        for (int c = in.peek(1); c != '$'; c = in.peek(tag.length())) {
+            boolean letter = c == '_' || c >= 0x80 || Character.isLetter(c);
+            if (tag.length() > TAG_CHARS_MAX
+                    || !(letter || (tag.length() > 1 && Character.isDigit(c)))) {
+                return false;
+            }
+            tag.append((char) c);
+        }
+        tag.append('$');
+        begin();
+        in.skip(tag.length());
+        int matched = 0;
+        while (matched < tag.length()) {
+            // A tag has dollars at its ends alone, so only a dollar can begin it anew.
+            char c = readInside("a text in " + tag);
+            matched = c == tag.charAt(matched) ? matched + 1 : c == '$' ? 1 : 0;
+        }
+        return true;
+    }
+
+    /** Remembers the line for an error of {@link #readInside}. */
+    void begin() {
+        openedAt = in.line();
+    }
+
+    /** The next character of something that has to end before the file does. */
+    char readInside(String what) throws IOException {
+        int c = in.read();
+        if (c == Characters.END) {
+            throw new UnreadableTextException(
+                    file
+                            + " ends within "
+                            + what
+                            + " that begins in line "
+                            + openedAt
+                            + "; it is cut off, or --dialect has to say which database it is from");
+        }
+        return (char) c;
+    }
+}

@@ -1,0 +1,187 @@
+package io.nextval.server.cli.importing.script;
+
+import io.nextval.server.text.UnreadableTextException;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The pieces that statements are made of: keywords, names, numbers and lists. */
+final class Tokens extends Lexer {
+    /** A statement has something else where a name belongs; the message shows what. */
+    static final class NameExpected extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        NameExpected(String found) {
+            super(found, null, false, false);
+        }
+    }
+
+    private final Dialect dialect;
+    private final String file;
+
+    /** Whether the last name that was read ended without a part. */
+    private boolean incomplete;
+
+    Tokens(Characters in, Dialect dialect, String file) {
+        super(in, dialect, file);
+        this.dialect = dialect;
+        this.file = file;
+    }
+
+    /** The parts of a name that this text has in it, such as {@code 'public.orders'}. */
+    List<String> nameInText() throws IOException {
+        return inText().name();
+    }
+
+    /** The tokens within the current text. */
+    Tokens inText() {
+        Tokens tokens =
+                new Tokens(
+                        new Characters(new StringReader(text()), KEPT_CHARS, line()),
+                        dialect,
+                        file);
+        tokens.withinStatement();
+        return tokens;
+    }
+
+    void skipStatement() throws IOException {
+        while (next()) {
+            // What is left does not count.
+        }
+    }
+
+    /** Moves to the comma or parenthesis that ends the current item of a list. */
+    void skipItem(int listDepth) throws IOException {
+        while (next() && !endsItem(listDepth)) {
+            // What is left does not count.
+        }
+    }
+
+    /** Skips parentheses, if they come next. */
+    void skipParentheses() throws IOException {
+        if (accept('(')) {
+            int inside = depth();
+            while (next() && depth() >= inside) {
+                // What is in them does not count.
+            }
+        }
+    }
+
+    /** Skips the rest of the statement, and returns its words. */
+    Words restAsWords() throws IOException {
+        Words words = record();
+        skipStatement();
+        stopRecording();
+        if (hasReadOn()) {
+            words.remove(text().toLowerCase(Locale.ROOT));
+        }
+        return words;
+    }
+
+    boolean isNext(char symbol) throws IOException {
+        boolean is = next() && isSymbol(symbol);
+        back();
+        return is;
+    }
+
+    boolean isNextOf(Set<String> words) throws IOException {
+        boolean is = next() && words.contains(word());
+        back();
+        return is;
+    }
+
+    /** Moves on if IF EXISTS or IF NOT EXISTS comes next. */
+    boolean acceptIfExists() throws IOException {
+        if (!accept("IF")) {
+            return false;
+        }
+        accept("NOT");
+        return accept("EXISTS");
+    }
+
+    /** Moves on if the next token is this word. */
+    boolean accept(String word) throws IOException {
+        if (next() && word().equals(word)) {
+            return true;
+        }
+        back();
+        return false;
+    }
+
+    /** Moves on if the next token is this symbol. */
+    boolean accept(char symbol) throws IOException {
+        if (next() && isSymbol(symbol)) {
+            return true;
+        }
+        back();
+        return false;
+    }
+
+    /** A whole number, signed or not, that may come next; null if it does not. */
+    @Nullable BigInteger number() throws IOException {
+        accept('=');
+        boolean negative = accept('-');
+        accept('+');
+        next();
+        String digits = text().replaceFirst("\\.0*$", "");
+        if ((kind() == Kind.WORD || kind() == Kind.STRING) && digits.matches("-?[0-9]{1,60}")) {
+            BigInteger number = new BigInteger(digits);
+            boolean computed =
+                    next() && kind() == Kind.SYMBOL && "+-*/%|&^<".indexOf(view().charAt(0)) >= 0;
+            back();
+            return computed ? null : negative ? number.negate() : number;
+        }
+        back();
+        return null;
+    }
+
+    /** The parts of a name that comes next, as the database there has them. */
+    List<String> name() throws IOException {
+        next();
+        return nameHere();
+    }
+
+    /**
+     * The same where the statement needs one.
+     *
+     * @throws NameExpected if there is none
+     * @throws UnreadableTextException if a variable of a console or a template stands for it
+     */
+    List<String> requiredName() throws IOException {
+        List<String> name = name();
+        String joined = String.join(".", name);
+        if (joined.contains("${") || joined.contains("$(") || joined.contains("{{")) {
+            throw placeholder(joined);
+        } else if (kind() == Kind.SYMBOL
+                && (view().charAt(0) == '&'
+                        || (incomplete && ":%<?{".indexOf(view().charAt(0)) >= 0))) {
+            throw placeholder(text() + ahead());
+        } else if (incomplete || name.get(name.size() - 1).isEmpty()) {
+            throw new NameExpected(shown());
+        }
+        return name;
+    }
+
+    /** The parts of the name that begins with this token. */
+    List<String> nameHere() throws IOException {
+        incomplete = false;
+        List<String> parts = new ArrayList<>();
+        while (kind() == Kind.WORD || kind() == Kind.NAME) {
+            parts.add(dialect.name(text(), kind() == Kind.NAME));
+            if (!accept('.')) {
+                return parts;
+            }
+            next();
+        }
+        back();
+        incomplete = true;
+        return parts;
+    }
+}

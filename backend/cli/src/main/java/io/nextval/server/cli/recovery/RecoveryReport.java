@@ -1,0 +1,82 @@
+package io.nextval.server.cli.recovery;
+
+import io.nextval.server.state.view.SequenceInfo;
+
+import java.io.PrintWriter;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** What a recovery is about to do, for the person who has to decide. */
+public final class RecoveryReport {
+    private static final int EXAMPLES = 10;
+    private static final String ROW = "  %-40s %20s %20s%n";
+
+    private final Recovery recovery;
+
+    public RecoveryReport(Recovery recovery) {
+        this.recovery = recovery;
+    }
+
+    /** How old the directory is, some sequences with their numbers, and all that are special. */
+    public void print(PrintWriter out) {
+        Instant now = Instant.now();
+        out.println("  last entry written  " + written(recovery.lastWritten(), now));
+        recovery.sources()
+                .forEach(
+                        (group, node) ->
+                                out.printf(
+                                        "  %-19s from the log of node %s%n",
+                                        group == 0 ? "catalog" : "group " + group, node));
+        List<RecoveryMargin> moves = recovery.moves();
+        out.println("  sequences           " + moves.size());
+        if (!moves.isEmpty()) {
+            out.println();
+            out.printf(ROW, "sequence", "last known number", "next number");
+        }
+        for (RecoveryMargin move : moves.subList(0, Math.min(EXAMPLES, moves.size()))) {
+            SequenceInfo from = move.from();
+            out.printf(
+                    ROW,
+                    move.name(),
+                    from.isCalled() ? from.lastValue() : "none",
+                    move.to().ended() ? "none" : move.to().value());
+        }
+        if (moves.size() > EXAMPLES) {
+            out.println("  and " + (moves.size() - EXAMPLES) + " others");
+        }
+        out.println();
+        recovery.onlySnapshots()
+                .forEach(
+                        (group, written) ->
+                                out.println(
+                                        "  group "
+                                                + group
+                                                + " has a snapshot and no log: all after "
+                                                + written(written, now)
+                                                + ", is lost"));
+        for (RecoveryMargin move : moves) {
+            if (!move.remark().isEmpty()) {
+                out.println("  " + move.name() + " " + move.remark());
+            }
+        }
+        for (String name : recovery.dropped()) {
+            out.println("  " + name + " was dropped by one of the last statements, and stays so");
+        }
+        for (String schema : recovery.schemas()) {
+            out.println("  the schema " + schema + " is made again for the sequences in it");
+        }
+    }
+
+    private static String written(FileTime time, Instant now) {
+        Instant at = time.toInstant().truncatedTo(ChronoUnit.SECONDS);
+        Duration ago = Duration.between(at, now);
+        String age =
+                ago.toDays() > 0
+                        ? ago.toDays() + " days"
+                        : ago.toHours() > 0 ? ago.toHours() + " hours" : ago.toMinutes() + " min";
+        return at + ", " + age + " ago";
+    }
+}

@@ -1,0 +1,164 @@
+package io.nextval.server.cli.status;
+
+import io.nextval.client.settings.ClientSettings;
+import io.nextval.server.cli.connect.NodeProbe;
+import io.nextval.server.cli.status.ClusterStatus.Activity;
+import io.nextval.server.cli.status.ClusterStatus.Group;
+import io.nextval.server.cli.status.ClusterStatus.Node;
+import io.nextval.server.cli.status.ClusterStatus.Problem;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.monitoring.clusterstatus.Problem.Kind;
+import io.nextval.server.threads.DaemonThreads;
+import io.nextval.wire.GroupInfo;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * What every node of a cluster says when it is asked itself, from where the clients are. One node
+ * alone may believe in a leader that is gone; who leads says so, and has heard a majority lately.
+ */
+final class ClusterCheck {
+    private final Map<String, NodeProbe> answers = new TreeMap<>();
+    private final Map<String, String> silences = new TreeMap<>();
+
+    /** What a node answered, or why it did not. */
+    private record Heard(String node, Object what) {}
+
+    private ClusterCheck(List<Heard> heard) {
+        for (Heard from : heard) {
+            if (from.what instanceof NodeProbe answer) {
+                answers.put(from.node, answer);
+            } else {
+                silences.put(from.node, from.what.toString());
+            }
+        }
+    }
+
+    /** Asks all nodes of a status at the same time, and adds what they say. */
+    static ClusterStatus complete(ClusterStatus status, ClientSettings settings) {
+        ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("status"));
+        try {
+            List<CompletableFuture<Heard>> asked =
+                    status.nodes().stream()
+                            .map(
+                                    n ->
+                                            CompletableFuture.supplyAsync(
+                                                    () -> ask(n, settings), threads))
+                            .toList();
+            return new ClusterCheck(asked.stream().map(CompletableFuture::join).toList())
+                    .onto(status);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static Heard ask(Node node, ClientSettings settings) {
+        try {
+            return new Heard(node.id(), NodeProbe.of(HostPort.parse(node.address()), settings));
+        } catch (IOException | IllegalArgumentException e) {
+            return new Heard(node.id(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ClusterStatus onto(ClusterStatus status) {
+        List<Node> nodes = status.nodes().stream().map(this::complete).toList();
+        List<Group> groups = status.groups().stream().map(this::complete).toList();
+        Map<String, Problem> problems = new LinkedHashMap<>();
+        silences.keySet()
+                .forEach(
+                        id ->
+                                add(
+                                        problems,
+                                        Kind.NODE_DOWN,
+                                        "node " + id,
+                                        "node " + id + " does not answer"));
+        groups.forEach(group -> check(group, problems));
+        status.problems().forEach(p -> problems.put(p.text(), p)); // these have advice
+        return new ClusterStatus(
+                status.cluster(),
+                status.seenBy(),
+                nodes,
+                groups,
+                status.history(),
+                status.endings(),
+                status.events(),
+                new ArrayList<>(problems.values()));
+    }
+
+    private static void add(Map<String, Problem> problems, Kind kind, String subject, String text) {
+        problems.put(text, new Problem(kind.label(), subject, text, ""));
+    }
+
+    private Node complete(Node node) {
+        NodeProbe answer = answers.get(node.id());
+        Activity known = node.activity();
+        String version = answer == null ? "" : answer.welcome().serverVersion();
+        return new Node(
+                node.id(),
+                node.address(),
+                silences.getOrDefault(node.id(), ""),
+                node.zone(),
+                node.learner(),
+                node.leaving(),
+                node.behind(),
+                known != null && known.rates() != null
+                        ? known
+                        : new Activity(version, null, null, null, null, null));
+    }
+
+    private Group complete(Group group) {
+        String leader = leader(group.id());
+        return new Group(
+                group.id(),
+                group.slots(),
+                leader.isEmpty() && group.numbers() != null ? group.leader() : leader,
+                group.numbers(),
+                group.members());
+    }
+
+    private void check(Group group, Map<String, Problem> problems) {
+        String name = group.id() == 0 ? "the catalog" : "group " + group.id();
+        if (group.leader().isEmpty()) {
+            add(problems, Kind.NO_LEADER, name, name + " has no leader");
+        } else {
+            answers.forEach(
+                    (id, node) -> {
+                        if (believed(node, group.id()).isEmpty()) {
+                            String subject = "node " + id;
+                            String text = subject + " hears no leader of " + name;
+                            add(problems, Kind.LEADER_UNHEARD, subject, text);
+                        }
+                    });
+        }
+        if (group.id() != 0 && group.slots() == 0) {
+            add(problems, Kind.NO_SLOTS, name, name + " has no slots yet");
+        }
+    }
+
+    /** Id of the node that leads a group, empty if none says so of itself. */
+    private String leader(int group) {
+        for (Map.Entry<String, NodeProbe> answer : answers.entrySet()) {
+            if (believed(answer.getValue(), group).equals(answer.getKey())) {
+                return answer.getKey();
+            }
+        }
+        return "";
+    }
+
+    private static String believed(NodeProbe node, int group) {
+        for (GroupInfo info : node.topology().groups()) {
+            if (info.group() == group) {
+                return info.leaderNodeId();
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,111 @@
+package io.nextval.server.cli.status;
+
+import io.nextval.server.cli.status.ClusterStatus.Ending;
+import io.nextval.server.cli.status.ClusterStatus.Problem;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Which sequences end soon, and which of them so soon that somebody must do something. */
+public final class ExhaustionReport {
+    /** All sequences are looked at, which may take a while. */
+    private static final int TIMEOUT_SECONDS = 3;
+
+    private static final long WEEK_SECONDS = 7 * 86_400;
+    private static final BigDecimal FULL = BigDecimal.valueOf(99);
+
+    private static final String FORECAST =
+            "SELECT schema, name, percent_used, seconds_left_by_day_rate AS seconds, ends_in"
+                    + " FROM nextval.sequences WHERE NOT cycle AND (percent_used >= 90 OR"
+                    + " seconds_left_by_day_rate < 2592000) ORDER BY percent_used DESC LIMIT 10";
+
+    /** For nodes of older versions, which know no rates. */
+    private static final String USED =
+            "SELECT schema, name, percent_used, NULL AS seconds, NULL AS ends_in FROM"
+                    + " nextval.sequences WHERE NOT cycle AND percent_used >= 90 ORDER BY percent_used"
+                    + " DESC LIMIT 10";
+
+    private ExhaustionReport() {}
+
+    /**
+     * Asks.
+     *
+     * @throws SQLException if there is no answer
+     */
+    public static List<Ending> read(Connection connection) throws SQLException {
+        try {
+            return read(connection, FORECAST);
+        } catch (SQLException e) {
+            if (SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
+                return read(connection, USED);
+            }
+            throw e;
+        }
+    }
+
+    private static List<Ending> read(Connection connection, String sql) throws SQLException {
+        List<Ending> endings = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            try (ResultSet row = statement.executeQuery(sql)) {
+                while (row.next()) {
+                    long left = row.getLong("seconds");
+                    Long seconds = row.wasNull() ? null : (Long) left;
+                    endings.add(
+                            new Ending(
+                                    row.getString("schema"),
+                                    row.getString("name"),
+                                    row.getBigDecimal("percent_used"),
+                                    seconds,
+                                    row.getString("ends_in")));
+                }
+            }
+        }
+        return endings;
+    }
+
+    /** What is not well about them. */
+    static List<Problem> problems(List<Ending> endings) {
+        List<Problem> problems = new ArrayList<>();
+        for (Ending ending : endings) {
+            String subject = "sequence " + name(ending);
+            String text = text(ending, subject);
+            if (text != null) {
+                problems.add(
+                        new Problem(
+                                "sequence_ends",
+                                subject,
+                                text,
+                                "ALTER SEQUENCE … MAXVALUE gives it more numbers"));
+            }
+        }
+        return problems;
+    }
+
+    private static @Nullable String text(Ending ending, String subject) {
+        Long seconds = ending.seconds();
+        if (seconds != null && seconds > 0 && seconds < WEEK_SECONDS) {
+            return subject + " ends in " + ending.endsIn();
+        }
+        return ending.percentUsed().compareTo(FULL) < 0
+                ? null
+                : subject + " has used " + percent(ending) + " of its numbers";
+    }
+
+    static String name(Ending ending) {
+        return ending.schema() + "." + ending.name();
+    }
+
+    static String percent(Ending ending) {
+        return ending.percentUsed().setScale(1, RoundingMode.DOWN).toPlainString() + " %";
+    }
+}

@@ -1,0 +1,255 @@
+package io.nextval.server.cli.status;
+
+import io.nextval.server.cli.status.ClusterStatus.Activity;
+import io.nextval.server.cli.status.ClusterStatus.Event;
+import io.nextval.server.cli.status.ClusterStatus.Group;
+import io.nextval.server.cli.status.ClusterStatus.Member;
+import io.nextval.server.cli.status.ClusterStatus.Node;
+import io.nextval.server.cli.status.ClusterStatus.Problem;
+import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.cli.status.ClusterStatus.Tick;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a node tells of the cluster by SQL. It needs no majority for that. Nodes of older versions
+ * have fewer views, and these fewer columns.
+ */
+public final class StatusQueries {
+    /** A node that is well answers within a second, whatever the others do. */
+    private static final int TIMEOUT_SECONDS = 3;
+
+    /** Why a node does not answer others; a client that asks itself may know better. */
+    private static final String SILENT = "it does not answer the other nodes";
+
+    private final Connection connection;
+
+    private StatusQueries(Connection connection) {
+        this.connection = connection;
+    }
+
+    /** Takes a row, and is asked for the next one. */
+    private interface Row {
+        void read(ResultSet row) throws SQLException;
+    }
+
+    /**
+     * Asks.
+     *
+     * @param cluster its identity, which no query tells
+     * @throws SQLException if there is no answer
+     */
+    public static ClusterStatus read(Connection connection, String cluster) throws SQLException {
+        return new StatusQueries(connection).read(cluster);
+    }
+
+    private ClusterStatus read(String cluster) throws SQLException {
+        List<Problem> problems = new ArrayList<>();
+        boolean tells =
+                known(
+                        "problems",
+                        r ->
+                                problems.add(
+                                        new Problem(
+                                                r.getString("kind"),
+                                                r.getString("subject"),
+                                                r.getString("problem"),
+                                                text(r, "advice"))));
+        List<Tick> history = new ArrayList<>();
+        if (tells) {
+            each(
+                    "SELECT * FROM nextval.activity_history ORDER BY seconds_ago",
+                    r ->
+                            history.add(
+                                    new Tick(
+                                            r.getLong("numbers"),
+                                            r.getLong("calls"),
+                                            r.getBigDecimal("median_ms"),
+                                            r.getBigDecimal("p99_ms"))));
+        }
+        List<Event> events = new ArrayList<>();
+        if (tells) {
+            each(
+                    "SELECT * FROM nextval.events ORDER BY happened DESC",
+                    r ->
+                            events.add(
+                                    new Event(
+                                            r.getTimestamp("happened").toInstant(),
+                                            r.getString("event"),
+                                            text(r, "user_name"))));
+        }
+        List<String> by = new ArrayList<>();
+        each(
+                "SELECT value FROM nextval.settings WHERE name = 'id'",
+                r -> by.add(r.getString("value")));
+        return new ClusterStatus(
+                cluster,
+                String.join("", by),
+                nodes(tells),
+                groups(tells),
+                history,
+                List.of(),
+                events,
+                problems);
+    }
+
+    private List<Node> nodes(boolean tells) throws SQLException {
+        Map<String, Activity> activities = new HashMap<>();
+        List<String> silent = new ArrayList<>();
+        if (tells) {
+            each(
+                    "SELECT * FROM nextval.activity",
+                    r -> {
+                        if (r.getBoolean("up")) {
+                            activities.put(r.getString("node"), activity(r));
+                        } else {
+                            silent.add(r.getString("node"));
+                        }
+                    });
+        }
+        List<Node> nodes = new ArrayList<>();
+        each(
+                "SELECT * FROM nextval.nodes ORDER BY id",
+                r -> {
+                    String id = r.getString("id");
+                    boolean places = has(r, "zone"); // later than the first version
+                    nodes.add(
+                            new Node(
+                                    id,
+                                    r.getString("client_address"),
+                                    silent.contains(id) ? SILENT : "",
+                                    places ? text(r, "zone") : "",
+                                    places && "learner".equals(r.getString("role")),
+                                    places && r.getBoolean("leaving"),
+                                    places ? number(r, "behind") : null,
+                                    activities.get(id)));
+                });
+        return nodes;
+    }
+
+    private static Activity activity(ResultSet r) throws SQLException {
+        BigDecimal numbers = r.getBigDecimal("numbers_per_second");
+        BigDecimal calls = r.getBigDecimal("calls_per_second");
+        Timestamp ends = r.getTimestamp("certificate_ends");
+        return new Activity(
+                text(r, "version"),
+                numbers == null || calls == null
+                        ? null
+                        : new Rates(
+                                numbers,
+                                calls,
+                                r.getBigDecimal("median_ms"),
+                                r.getBigDecimal("p99_ms")),
+                number(r, "connections"),
+                number(r, "disk_free"),
+                number(r, "disk_size"),
+                ends == null ? null : ends.toInstant());
+    }
+
+    private List<Group> groups(boolean tells) throws SQLException {
+        Map<Integer, List<Member>> members = new TreeMap<>();
+        Map<Integer, String> leaders = new HashMap<>();
+        Map<Integer, BigDecimal> numbers = new HashMap<>();
+        if (tells) {
+            each(
+                    "SELECT * FROM nextval.members ORDER BY group_id, node",
+                    r -> {
+                        int group = r.getInt("group_id");
+                        Member member =
+                                new Member(
+                                        r.getString("node"),
+                                        r.getString("role"),
+                                        number(r, "behind"),
+                                        number(r, "behind_seconds"));
+                        members.computeIfAbsent(group, g -> new ArrayList<>()).add(member);
+                        if (member.role().equals("leader")) {
+                            leaders.put(group, member.node());
+                            numbers.put(group, r.getBigDecimal("numbers_per_second"));
+                        }
+                    });
+        }
+        List<Group> groups = new ArrayList<>();
+        each(
+                "SELECT * FROM nextval.groups ORDER BY group_id",
+                r -> {
+                    int group = r.getInt("group_id");
+                    String leader = tells ? leaders.get(group) : r.getString("leader");
+                    groups.add(
+                            new Group(
+                                    group,
+                                    r.getInt("slots"),
+                                    leader == null ? "" : leader,
+                                    numbers.get(group),
+                                    members.getOrDefault(
+                                            group, believed(text(r, "members"), leader))));
+                });
+        return groups;
+    }
+
+    private static List<Member> believed(String members, @Nullable String leader) {
+        List<Member> believed = new ArrayList<>();
+        for (String node : members.split(", ", -1)) {
+            if (!node.isEmpty()) {
+                String role = node.equals(leader) ? "leader" : "member";
+                believed.add(new Member(node, role, null, null));
+            }
+        }
+        return believed;
+    }
+
+    /** False if the node has no such view. */
+    private boolean known(String view, Row rows) throws SQLException {
+        try {
+            each("SELECT * FROM nextval." + view, rows);
+            return true;
+        } catch (SQLException e) {
+            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void each(String sql, Row rows) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            try (ResultSet found = statement.executeQuery(sql)) {
+                while (found.next()) {
+                    rows.read(found);
+                }
+            }
+        }
+    }
+
+    private static boolean has(ResultSet row, String column) throws SQLException {
+        for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            if (row.getMetaData().getColumnLabel(i).equals(column)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String text(ResultSet row, String column) throws SQLException {
+        String text = row.getString(column);
+        return text == null ? "" : text;
+    }
+
+    private static @Nullable Long number(ResultSet row, String column) throws SQLException {
+        long number = row.getLong(column);
+        return row.wasNull() ? null : (Long) number;
+    }
+}

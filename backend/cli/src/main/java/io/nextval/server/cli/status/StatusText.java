@@ -1,0 +1,251 @@
+package io.nextval.server.cli.status;
+
+import io.nextval.server.cli.status.ClusterStatus.Activity;
+import io.nextval.server.cli.status.ClusterStatus.Ending;
+import io.nextval.server.cli.status.ClusterStatus.Group;
+import io.nextval.server.cli.status.ClusterStatus.Member;
+import io.nextval.server.cli.status.ClusterStatus.Node;
+import io.nextval.server.cli.status.ClusterStatus.Problem;
+import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A status in lines for people. */
+public final class StatusText {
+    /** Who lacks less goes along with the others, which take new entries all the time. */
+    private static final long BEHIND_MIN = 100;
+
+    /** What {@link #problems} begins with; scripts look for it. */
+    static final String NOT_WELL = "not well: ";
+
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f]");
+
+    /** How many are shown to whoever looks once. */
+    private static final int EVENTS = 5;
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("MMM d HH:mm:ss", Locale.ROOT);
+
+    private final ClusterStatus status;
+    private final int width;
+
+    /**
+     * @param width of the lines, at most where that is possible
+     */
+    StatusText(ClusterStatus status, int width) {
+        this.status = status;
+        this.width = width;
+    }
+
+    /** All of it, one part after the other, for whoever reads it once. */
+    public static List<String> of(ClusterStatus status) {
+        StatusText text = new StatusText(status, Integer.MAX_VALUE);
+        List<String> lines = new ArrayList<>(text.head());
+        List<List<String>> parts =
+                List.of(
+                        text.nodes(),
+                        text.groups(),
+                        text.endings(),
+                        text.events(EVENTS),
+                        text.problems());
+        for (List<String> part : parts) {
+            if (!part.isEmpty()) {
+                lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
+                lines.addAll(part);
+            }
+        }
+        return lines.stream().map(StatusText::plain).toList();
+    }
+
+    /** Names that users chose may have anything in them, which must not reach the terminal. */
+    static String plain(String line) {
+        return CONTROL.matcher(line).replaceAll("?");
+    }
+
+    List<String> head() {
+        List<String> lines = new ArrayList<>();
+        if (!status.cluster().isEmpty()) {
+            lines.add("cluster " + status.cluster() + ", seen by node " + status.seenBy());
+        }
+        String now = now();
+        if (!now.isEmpty()) {
+            lines.add(now);
+        }
+        return lines;
+    }
+
+    /** What all nodes do together, empty if none says. */
+    private String now() {
+        List<Rates> rates =
+                status.nodes().stream()
+                        .map(Node::activity)
+                        .filter(Objects::nonNull)
+                        .map(Activity::rates)
+                        .filter(Objects::nonNull)
+                        .toList();
+        if (rates.isEmpty()) {
+            return "";
+        }
+        BigDecimal numbers =
+                rates.stream().map(Rates::numbers).reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal calls =
+                rates.stream().map(Rates::calls).reduce(BigDecimal.ZERO, BigDecimal::add);
+        return amount(numbers) + " numbers/s, " + amount(calls) + " calls/s";
+    }
+
+    List<String> nodes() {
+        Columns table =
+                new Columns()
+                        .text("node")
+                        .text("address")
+                        .text("state")
+                        .number("numbers/s", 0)
+                        .number("p50 ms", 2)
+                        .number("p99 ms", 1)
+                        .number("clients", 3);
+        for (Node node : status.nodes()) {
+            List<String> row = new ArrayList<>(List.of(node.id(), node.address(), state(node)));
+            Activity activity = node.activity();
+            Rates rates = activity == null || !node.up() ? null : activity.rates();
+            if (activity != null && rates != null) {
+                row.add(amount(rates.numbers()));
+                row.add(millis(rates.median()));
+                row.add(millis(rates.p99()));
+                row.add(String.valueOf(activity.connections()));
+            }
+            table.row(row);
+        }
+        return table.lines(width);
+    }
+
+    /** Whether it answers, and what is not ordinary about it. */
+    private String state(Node node) {
+        Activity activity = node.activity();
+        String version =
+                activity == null || activity.version().isEmpty()
+                        ? ""
+                        : ", version " + activity.version();
+        return (node.up() ? "up" + version : "no answer: " + node.silence())
+                + (node.zone().isEmpty() ? "" : ", zone " + node.zone())
+                + (node.leaving() ? ", leaving" : node.learner() ? ", " + learning(node) : "");
+    }
+
+    private String learning(Node node) {
+        Long behind = node.behind();
+        if (behind != null && behind >= BEHIND_MIN) {
+            return String.format(Locale.ROOT, "learning: %,d entries behind", behind);
+        }
+        return status.nodes().size() == 2 ? "votes once a third node has joined" : "learning";
+    }
+
+    /** The groups, and below them how many more failures the weakest tolerates. */
+    List<String> groups() {
+        Columns table =
+                new Columns()
+                        .text("group")
+                        .text("slots")
+                        .text("leader")
+                        .text("members")
+                        .number("numbers/s", 0)
+                        .text("behind");
+        for (Group group : status.groups()) {
+            boolean catalog = group.id() == 0;
+            BigDecimal numbers = group.numbers();
+            table.row(
+                    List.of(
+                            catalog ? "catalog" : String.valueOf(group.id()),
+                            catalog ? "-" : String.valueOf(group.slots()),
+                            group.leader().isEmpty() ? "(none)" : group.leader(),
+                            String.join(" ", group.voters()),
+                            catalog || numbers == null ? "-" : amount(numbers),
+                            behind(group)));
+        }
+        List<String> lines = new ArrayList<>(table.lines(width));
+        FaultTolerance tolerance = status.tolerance();
+        if (tolerance != null) {
+            lines.addAll(List.of("", tolerance.text()));
+        }
+        return lines;
+    }
+
+    List<String> endings() {
+        Columns table = new Columns().text("ends soon").number("used", 0).text("ends in");
+        for (Ending ending : status.endings()) {
+            String endsIn = ending.endsIn();
+            table.row(
+                    List.of(
+                            ExhaustionReport.name(ending),
+                            ExhaustionReport.percent(ending),
+                            endsIn == null ? "-" : endsIn));
+        }
+        return table.lines(width);
+    }
+
+    /** Who does not go along, and by how much. */
+    private static String behind(Group group) {
+        List<String> slow = new ArrayList<>();
+        for (Member member : group.members()) {
+            Long behind = member.behind();
+            if (behind != null && behind >= BEHIND_MIN) {
+                slow.add(String.format(Locale.ROOT, "%s %,d", member.node(), behind));
+            }
+        }
+        return slow.isEmpty() ? "-" : String.join(", ", slow);
+    }
+
+    /** The newest. */
+    List<String> events(int most) {
+        return status.events().stream()
+                .limit(most)
+                .map(
+                        event ->
+                                TIME.format(event.happened().atZone(ZoneId.systemDefault()))
+                                        + "  "
+                                        + event.text()
+                                        + (event.user().isEmpty() ? "" : " by " + event.user()))
+                .toList();
+    }
+
+    /** What is not well in one line, as scripts know it, and below it what to do. */
+    List<String> problems() {
+        List<String> lines = new ArrayList<>();
+        if (status.well()) {
+            return lines;
+        }
+        lines.add(
+                status.problems().stream()
+                        .map(Problem::text)
+                        .collect(Collectors.joining("; ", NOT_WELL, "")));
+        for (Problem problem : status.problems()) {
+            if (!problem.advice().isEmpty()) {
+                lines.add("  " + problem.subject() + ": " + problem.advice());
+            }
+        }
+        return lines;
+    }
+
+    /** Few are shown with a digit more. */
+    static String amount(BigDecimal value) {
+        boolean few = value.signum() != 0 && value.compareTo(BigDecimal.TEN) < 0;
+        return String.format(Locale.ROOT, few ? "%,.1f" : "%,.0f", value);
+    }
+
+    private static String millis(@Nullable BigDecimal value) {
+        return value == null
+                ? "-"
+                : value.setScale(value.compareTo(BigDecimal.TEN) < 0 ? 2 : 0, RoundingMode.HALF_UP)
+                        .toPlainString();
+    }
+}

@@ -1,0 +1,74 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  The log of `nextval server`: conf/logback.xml of the distribution. Changes hold within 30 seconds,
+  without a restart. -Dlogback.configurationFile=FILE in NEXTVAL_JAVA_OPTS names another file.
+
+  Everything goes to standard error, which systemd and containers keep. For files, take the line
+  with nextval.log.folder out of its comment.
+-->
+<configuration scan="true" scanPeriod="30 seconds">
+  <!-- A directory for this node alone. It gets nextval.log and audit.log, and older ones as .gz.
+  <variable name="nextval.log.folder" value="/var/log/nextval" />
+  -->
+
+  <!-- INFO, or DEBUG for a server that was started with the option "verbose". -->
+  <variable name="level" value="${nextval.log.level:-INFO}" />
+  <variable name="line" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %msg%n" />
+
+  <condition class="ch.qos.logback.core.boolex.IsPropertyDefinedCondition">
+    <key>nextval.log.folder</key>
+  </condition>
+  <if>
+    <then>
+      <appender name="log" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>${nextval.log.folder}/nextval.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy">
+          <fileNamePattern>${nextval.log.folder}/nextval.%d.%i.log.gz</fileNamePattern>
+          <maxFileSize>100MB</maxFileSize>
+          <maxHistory>30</maxHistory>
+          <totalSizeCap>1GB</totalSizeCap>
+        </rollingPolicy>
+        <encoder>
+          <charset>UTF-8</charset>
+          <pattern>${line}</pattern>
+        </encoder>
+      </appender>
+      <appender name="audit" class="ch.qos.logback.core.rolling.RollingFileAppender">
+        <file>${nextval.log.folder}/audit.log</file>
+        <rollingPolicy class="ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy">
+          <fileNamePattern>${nextval.log.folder}/audit.%d.%i.log.gz</fileNamePattern>
+          <maxFileSize>100MB</maxFileSize>
+          <maxHistory>365</maxHistory>
+          <totalSizeCap>1GB</totalSizeCap>
+        </rollingPolicy>
+        <encoder>
+          <charset>UTF-8</charset>
+          <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %msg%n</pattern>
+        </encoder>
+      </appender>
+      <logger name="io.nextval.audit" additivity="false">
+        <appender-ref ref="audit" />
+      </logger>
+    </then>
+    <else>
+      <appender name="log" class="ch.qos.logback.core.ConsoleAppender">
+        <target>System.err</target>
+        <encoder>
+          <charset>UTF-8</charset>
+          <pattern>${line}</pattern>
+        </encoder>
+      </appender>
+    </else>
+  </if>
+
+  <logger name="io.nextval" level="${level}" />
+
+  <!-- Ratis reports every unreachable peer and every election; a node says itself what matters. -->
+  <logger name="org.apache.ratis" level="ERROR" />
+  <logger name="org.apache.ratis.server.raftlog" level="OFF" />
+  <logger name="io.netty" level="WARN" />
+
+  <root level="WARN">
+    <appender-ref ref="log" />
+  </root>
+</configuration>

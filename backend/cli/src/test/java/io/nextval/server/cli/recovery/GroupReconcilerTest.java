@@ -1,0 +1,138 @@
+package io.nextval.server.cli.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.sql.DataType;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.SlotRun;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.List;
+import java.util.Map;
+
+/** The logs of a catalog and of its one sequencer group end at different places. */
+@Timeout(60)
+final class GroupReconcilerTest {
+    private static final Target ORDERS = new Target("public", "orders");
+    private static final Task DROP = new Task.DropSequences(List.of(ORDERS), false);
+
+    private final OfflineGroup catalog = new OfflineGroup(GroupState.empty(0));
+    private final OfflineGroup group = new OfflineGroup(GroupState.empty(1));
+    private final GroupReconciler ends = new GroupReconciler(List.of(catalog, group));
+
+    @BeforeEach
+    void begin() {
+        catalog.apply(new Command.AssignSlots(List.of(new SlotRun(0, 4095, 1))));
+        group.apply(new Command.AdoptSlots(0, 4095));
+        create("public", "orders", 0);
+    }
+
+    private Answer create(String schema, String name, long schemaId) {
+        SequenceDefinition plain =
+                new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
+        return group.apply(
+                new Command.CreateSequence(group.ticket(), schema, name, plain, false, schemaId));
+    }
+
+    private long begin(Task task) {
+        Answer answer = catalog.apply(new Command.BeginTask(catalog.ticket(), task));
+        assertThat(answer).isInstanceOf(Answer.Started.class);
+        return ((Answer.Started) answer).taskId();
+    }
+
+    private void prepare(long task) {
+        assertThat(group.apply(new Command.PrepareTask(task, List.of(ORDERS), List.of(), 0)))
+                .isInstanceOf(Answer.Prepared.class);
+    }
+
+    /** Whether there is the sequence, which must be free for others. */
+    private boolean hasOrders() {
+        assertThat(group.state().lockingTask()).isZero();
+        assertThat(catalog.state().currentTask()).isNull();
+        return group.apply(new Command.NextByName(group.ticket(), "public", "orders", 1, false))
+                instanceof Answer.Granted;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void takesATaskThatWasUnderWayToItsEnd(boolean prepared) {
+        long task = begin(DROP);
+        if (prepared) {
+            prepare(task);
+        }
+
+        ends.endTasks(Map.of());
+
+        assertThat(hasOrders()).isFalse();
+    }
+
+    /** The catalog had finished it, and its log says whether it was carried out. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void endsATaskWhoseEndTheGroupHasMissed(boolean commit) {
+        prepare(7);
+
+        ends.endTasks(Map.of(7L, commit));
+
+        assertThat(hasOrders()).isEqualTo(!commit);
+    }
+
+    @Test
+    void keepsWhatATaskWouldDropOfWhichNothingIsKnown() {
+        prepare(7);
+
+        ends.endTasks(Map.of());
+
+        assertThat(hasOrders()).isTrue();
+    }
+
+    /** A group takes no task, and no sequence in a schema, whose id it knows to be over. */
+    @Test
+    void givesNoIdAgainThatTheCatalogHasForgotten() {
+        SchemaRef lost = new SchemaRef(3, "lost");
+        group.apply(new Command.PrepareTask(9, List.of(), List.of(lost), 0));
+        group.apply(new Command.FinishTask(9, true));
+
+        ends.skipIds();
+
+        catalog.apply(new Command.CreateSchema(catalog.ticket(), "shop", false));
+        long id =
+                catalog.state().schemas().stream()
+                        .filter(schema -> schema.name().equals("shop"))
+                        .mapToLong(SchemaInfo::id)
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(create("shop", "bills", id)).isInstanceOf(Answer.Done.class);
+        begin(DROP);
+        ends.endTasks(Map.of());
+        assertThat(hasOrders()).isFalse();
+        assertThat(catalog.state().users()).isEmpty();
+        assertThat(catalog.state().schemas())
+                .extracting(SchemaInfo::name)
+                .containsExactly("public", "shop");
+    }
+
+    @Test
+    void makesASchemaAgainThatOnlyItsSequencesKnow() {
+        create("shop", "bills", 1);
+
+        assertThat(ends.createSchemas()).containsExactly("shop");
+
+        assertThat(catalog.state().schemas())
+                .extracting(SchemaInfo::name)
+                .containsExactly("public", "shop");
+        assertThat(ends.createSchemas()).isEmpty();
+    }
+}

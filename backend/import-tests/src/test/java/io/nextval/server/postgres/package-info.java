@@ -1,5 +1,0 @@
-/** PostgreSQL's protocol, compared with a real PostgreSQL and used by clients in Java. */
-@NullMarked
-package io.nextval.server.postgres;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,201 @@
+package io.nextval.server.cluster;
+
+import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.server.state.view.UserInfo;
+import io.nextval.wire.GroupInfo;
+import io.nextval.wire.NodeInfo;
+import io.nextval.wire.SlotRun;
+import io.nextval.wire.Topology;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What this node believes of the cluster, for clients and for its own routing. All of it is a hint
+ * that may be old: the groups themselves refuse what is not theirs. Any thread.
+ */
+public final class ClusterView {
+    private final RaftNode raft;
+    private final NodeConfig config;
+    private final String nodeId;
+    private final TwoPhaseCommitCoordinator coordinator;
+    private final PeerStatusExchange others;
+    private final Readiness readiness;
+    private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
+    private volatile boolean fullWithoutBudget;
+
+    ClusterView(
+            RaftNode raft,
+            NodeConfig config,
+            String nodeId,
+            TwoPhaseCommitCoordinator coordinator,
+            PeerStatusExchange others) {
+        this.others = others;
+        this.raft = raft;
+        this.config = config;
+        this.nodeId = nodeId;
+        this.coordinator = coordinator;
+        this.readiness = new Readiness(raft.replicas(), raft::diskOverdue);
+    }
+
+    /** Id of this node. */
+    public String nodeId() {
+        return nodeId;
+    }
+
+    /** The settings this node was started with. */
+    public NodeConfig config() {
+        return config;
+    }
+
+    /** The tasks that change several groups at once. */
+    public TwoPhaseCommitCoordinator coordinator() {
+        return coordinator;
+    }
+
+    /** How the other nodes are. */
+    public PeerStatusExchange others() {
+        return others;
+    }
+
+    /** How full the replicated state is; about a second old. */
+    public MemoryReport memory() {
+        return memory;
+    }
+
+    public void setMemory(MemoryReport report) {
+        memory = report;
+    }
+
+    /** Whether the data fills this node's heap while older nodes keep a budget out of the log. */
+    public boolean fullWithoutBudget() {
+        return fullWithoutBudget;
+    }
+
+    public void setFullWithoutBudget(boolean full) {
+        fullWithoutBudget = full;
+    }
+
+    /** This node's member of each group, the catalog first. */
+    public List<GroupReplica> replicas() {
+        return raft.replicas();
+    }
+
+    /** The nodes that the catalog knows, by id. */
+    public List<NodeRecord> nodes() {
+        return catalog().state().nodes();
+    }
+
+    /** The schemas that the catalog knows, by name. */
+    public List<SchemaInfo> schemas() {
+        return catalog().state().schemas();
+    }
+
+    /** The same with what the catalog knows of their place in the cluster. */
+    public List<KnownNode> knownNodes() {
+        return catalog().state().knownNodes();
+    }
+
+    /** The users that the catalog knows, by name. */
+    public List<UserInfo> users() {
+        return catalog().state().users();
+    }
+
+    /** The user with this id, null if this node knows of none. */
+    public @Nullable UserInfo user(long id) {
+        return catalog().state().user(id);
+    }
+
+    /** The user of this name, null if this node knows of none. */
+    public @Nullable UserInfo user(String name) {
+        return catalog().state().user(name);
+    }
+
+    /** The member of the group with this number on this node, null if there is none. */
+    public @Nullable GroupReplica replica(int group) {
+        return raft.replica(group);
+    }
+
+    /**
+     * True if the schema exists as far as this node knows. A schema that was just created elsewhere
+     * may be missing: ask {@link #findSchema} before saying so.
+     */
+    public boolean hasSchema(String schema) {
+        return schemaId(schema) >= 0;
+    }
+
+    /** Id of the schema, -1 if this node knows none of that name; see {@link #hasSchema}. */
+    public long schemaId(String schema) {
+        return idOf(schema, schemas());
+    }
+
+    /** Id of the schema, -1 if there is none: asks the catalog group, see {@code read}. */
+    public CompletableFuture<Long> findSchema(String schema) {
+        return catalog().read(state -> idOf(schema, state.schemas()));
+    }
+
+    private static long idOf(String schema, List<SchemaInfo> schemas) {
+        for (SchemaInfo known : schemas) {
+            if (known.name().equals(schema)) {
+                return known.id();
+            }
+        }
+        return -1;
+    }
+
+    /**
+     * What clients of this node lack to draw numbers from every group, empty if nothing: each group
+     * answers through its log. Known within a second, and never a failure.
+     */
+    public CompletableFuture<String> missing() {
+        return readiness.missing();
+    }
+
+    /**
+     * Why a load balancer should not send clients here, empty if it should: this node has not
+     * caught up since it started, or no group answers it. Known within a second, and never a
+     * failure.
+     */
+    public CompletableFuture<String> notReady() {
+        return readiness.notReady();
+    }
+
+    /** As {@link #missing} until every group has answered once, then as {@link #notReady}. */
+    public CompletableFuture<String> notStarted() {
+        return readiness.notStarted();
+    }
+
+    /** Whether this node's disk has left an fsync unanswered for too long. */
+    public boolean diskOverdue() {
+        return raft.diskOverdue();
+    }
+
+    /** The topology as clients are told it. */
+    public Topology topology() {
+        List<NodeInfo> nodes = new ArrayList<>();
+        for (NodeRecord node : catalog().state().nodes()) {
+            nodes.add(new NodeInfo(node.id(), node.clientHost(), node.clientPort()));
+        }
+        List<GroupInfo> groups = new ArrayList<>();
+        for (GroupReplica replica : raft.replicas()) {
+            groups.add(new GroupInfo(replica.group(), replica.members(), replica.leader()));
+        }
+        List<SlotRun> slots = catalog().state().slots();
+        return new Topology(catalog().state().appliedEntries(), nodes, groups, slots);
+    }
+
+    private GroupReplica catalog() {
+        return raft.replicas().get(0);
+    }
+}

@@ -1,0 +1,327 @@
+package io.nextval.server.cluster;
+
+import io.nextval.server.cluster.bootstrap.ClusterBootstrap;
+import io.nextval.server.cluster.bootstrap.ClusterJoin;
+import io.nextval.server.cluster.bootstrap.ControlRequestHandler;
+import io.nextval.server.cluster.bootstrap.NodeIntroduction;
+import io.nextval.server.cluster.bootstrap.RemovalCheck;
+import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
+import io.nextval.server.cluster.directory.DataDirectory;
+import io.nextval.server.cluster.directory.LostDirectoryMessages;
+import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.cluster.leadership.LeadershipTransfer;
+import io.nextval.server.cluster.leadership.TransferCandidates;
+import io.nextval.server.cluster.membership.MembershipController;
+import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.consensus.transport.PeerList;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The groups of this node, from the locked data directory to their running members. Opened in two
+ * steps, since the client port is bound between them: {@link #NodeGroups} checks who this node is,
+ * {@link #join} starts its groups.
+ */
+public final class NodeGroups implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeGroups.class);
+
+    private final NodeConfig config;
+    private final DataDirectory directory;
+    private final PeerPort port;
+    private volatile @Nullable NodeIdentity identity;
+    private final ServerTls tls;
+    private final Consumer<StartupException> fatal;
+    private volatile @Nullable StaleDataDirectoryGuard age;
+    private @Nullable RaftNode raft;
+    private volatile @Nullable MembershipController membership;
+    private final PeerStatusExchange others;
+    private @Nullable MaintenanceLoop maintenance;
+    private @Nullable TwoPhaseCommitCoordinator coordinator;
+
+    /** Locks the data directory; TLS between the nodes is as the configuration says. */
+    public NodeGroups(NodeConfig config, Consumer<StartupException> fatal) {
+        this(config, ServerTls.of(config), fatal);
+    }
+
+    /**
+     * Locks the data directory and checks that it belongs to this node and cluster.
+     *
+     * @param tls between the nodes
+     * @param fatal told once, from any thread, why the running node must stop
+     * @throws StartupException in the operator's words
+     */
+    public NodeGroups(NodeConfig config, ServerTls tls, Consumer<StartupException> fatal) {
+        this.config = config;
+        this.tls = tls;
+        this.fatal = fatal;
+        this.others = new PeerStatusExchange(this::otherNodes, tls);
+        this.directory = DataDirectory.open(config.data());
+        try {
+            this.port = bind(config.raft());
+        } catch (RuntimeException e) {
+            directory.close();
+            throw e;
+        }
+        try {
+            this.identity = known();
+        } catch (RuntimeException e) {
+            port.close();
+            directory.close();
+            throw e;
+        }
+    }
+
+    private @Nullable NodeIdentity known() {
+        if (directory.lostIdentity()) {
+            throw LostDirectoryMessages.of(
+                    config, config.peers(), "has a Raft log, but has lost node.properties");
+        }
+        NodeIdentity known = directory.identity();
+        if (known != null) {
+            ClusterBootstrap.check(known, config, directory);
+        }
+        return known;
+    }
+
+    private static PeerPort bind(HostPort raft) {
+        try {
+            return PeerPort.bind(raft);
+        } catch (IOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_ADDRESS,
+                    "the Raft address "
+                            + raft
+                            + " cannot be bound ("
+                            + e.getMessage()
+                            + "); is another node running there? Choose another with --raft",
+                    e);
+        }
+    }
+
+    /** The cluster that this node belongs to; null while it looks for one. */
+    public @Nullable UUID clusterId() {
+        NodeIdentity known = identity;
+        return known == null ? null : known.clusterId();
+    }
+
+    /** The address that other nodes connect to, with the real port. */
+    public HostPort raftAddress() {
+        return port.address();
+    }
+
+    /**
+     * Opens the log and joins the groups; at the first start of a cluster this waits until all its
+     * nodes were there once.
+     *
+     * @param client where this node's clients connect
+     * @param http where its health is asked
+     * @param stopped tells a waiting start to give up
+     * @throws StartupException in the operator's words
+     */
+    public ClusterView join(HostPort client, HostPort http, BooleanSupplier stopped) {
+        NodeIdentity known = identity;
+        UUID incarnation = known == null ? directory.incarnation() : known.incarnation();
+        HostPort advertised = config.clientAddress(client.port());
+        NodeRecord record =
+                new NodeRecord(
+                        config.id(),
+                        incarnation,
+                        port.address().toString(),
+                        advertised.host(),
+                        advertised.port(),
+                        http.toString());
+        if (known == null && !config.join().isEmpty()) {
+            try (ClusterJoin cluster = new ClusterJoin(config.join(), tls, stopped)) {
+                known = found(cluster.find(record));
+            }
+        }
+        if (known != null && known.formed()) {
+            age = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
+        }
+        RaftNode opened = open(known);
+        raft = opened;
+        port.announce(peerList(known));
+        TransferCandidates transferCandidates =
+                new TransferCandidates(config.id(), others, opened.replicas(), opened::diskOverdue);
+        port.answerWith(
+                new ControlRequestHandler(
+                        () -> nodeIntroduction(incarnation),
+                        opened.replicas(),
+                        this::remembered,
+                        others::answer));
+        if (known == null) {
+            known = found(ClusterBootstrap.find(opened, port, config, directory, stopped));
+            opened.belongTo(known.clusterId(), known.groups());
+        }
+        if (!known.formed()) {
+            ClusterBootstrap.create(opened, known, directory);
+            if (known.joined()) {
+                admit(known, record, stopped);
+            }
+            known = found(known.withFormed());
+            LOG.info(
+                    "{} cluster {} as node {}",
+                    known.joined() ? "joined" : "formed",
+                    known.clusterId(),
+                    known.id());
+        }
+        if (age == null) {
+            age = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
+        }
+        age.check(opened);
+        NodeIdentity belongs = known;
+        membership = new MembershipController(opened, tls, belongs, directory, others, fatal);
+        maintenance =
+                new MaintenanceLoop(
+                        opened,
+                        transferCandidates,
+                        record,
+                        config.zone(),
+                        () -> RemovalCheck.removed(opened, belongs),
+                        !config.embedded(),
+                        fatal);
+        TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
+        coordinator = running;
+        return new ClusterView(opened, config, config.id(), running, others);
+    }
+
+    /** Has the cluster let this node in; a node that it refuses leaves nothing behind. */
+    private void admit(NodeIdentity known, NodeRecord record, BooleanSupplier stopped) {
+        Set<HostPort> others = new LinkedHashSet<>(config.join());
+        others.addAll(known.peers().values());
+        others.remove(port.address());
+        String refusal;
+        try (ClusterJoin cluster = new ClusterJoin(others, tls, stopped)) {
+            refusal = cluster.admit(record, config.zone());
+        }
+        if (refusal == null) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE, "stopped before the cluster let this node in");
+        } else if (!refusal.isEmpty()) {
+            Objects.requireNonNull(raft).close();
+            raft = null;
+            directory.forget();
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    "the cluster does not let this node in: " + refusal);
+        }
+    }
+
+    /** Keeps what this node has become, so that it is the same after a crash. */
+    private NodeIdentity found(@Nullable NodeIdentity who) {
+        if (who == null) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE, "stopped before it belonged to a cluster");
+        }
+        directory.save(who);
+        identity = who;
+        return who;
+    }
+
+    private RaftNode open(@Nullable NodeIdentity known) {
+        Map<String, HostPort> nodes = new TreeMap<>(known == null ? config.peers() : known.peers());
+        nodes.put(known == null ? config.id() : known.peerId(), port.address());
+        tls.nodesAt(nodes.values().stream().map(HostPort::host).toList());
+        return new RaftNode(
+                known == null ? config.id() : known.peerId(),
+                known == null ? null : known.clusterId(),
+                known == null ? 0 : known.groups(),
+                directory.raft(),
+                port,
+                nodes,
+                tls,
+                fatal);
+    }
+
+    /** What a peer is told that forms a new cluster. */
+    private PeerList peerList(@Nullable NodeIdentity known) {
+        Map<String, HostPort> peers =
+                config.single() ? Map.of(config.id(), port.address()) : config.peers();
+        return known == null
+                ? new PeerList(peers.size() == 1, NodeIdentity.peersText(peers))
+                : new PeerList(true, NodeIdentity.peersText(known.peers()));
+    }
+
+    private NodeIntroduction nodeIntroduction(UUID incarnation) {
+        NodeIdentity known = identity;
+        if (known == null) {
+            return new NodeIntroduction(config.id(), incarnation, null, 0, config.peers());
+        }
+        MembershipController running = membership;
+        Map<String, HostPort> nodes =
+                new TreeMap<>(running == null ? known.peers() : running.nodes());
+        nodes.put(known.peerId(), port.address()); // the catalog may not know yet that it moved
+        return new NodeIntroduction(
+                known.id(), incarnation, known.clusterId(), known.groups(), nodes);
+    }
+
+    /** Where the others are found, by the names of their peers. */
+    private Map<String, HostPort> otherNodes() {
+        NodeIdentity known = identity;
+        MembershipController running = membership;
+        if (known == null || running == null) {
+            return Map.of();
+        }
+        Map<String, HostPort> nodes = new TreeMap<>(running.nodes());
+        nodes.remove(known.peerId());
+        return nodes;
+    }
+
+    private String remembered(String question) {
+        StaleDataDirectoryGuard memory = age;
+        return memory == null ? ControlRequestHandler.LATER : memory.answer(question);
+    }
+
+    /** Has others lead what this node leads, before it stops; see {@link LeadershipTransfer}. */
+    public void handOver() {
+        MembershipController running = membership;
+        if (running != null && maintenance != null && raft != null) {
+            running.close();
+            maintenance.close();
+            LeadershipTransfer.of(raft, config.id());
+        }
+    }
+
+    @Override
+    public void close() {
+        others.close();
+        if (coordinator != null) {
+            coordinator.close();
+        }
+        MembershipController running = membership;
+        if (running != null) {
+            running.close();
+        }
+        if (maintenance != null) {
+            maintenance.close();
+        }
+        if (age != null) {
+            age.close();
+        }
+        if (raft != null) {
+            raft.close();
+        }
+        port.close();
+        directory.close();
+    }
+}

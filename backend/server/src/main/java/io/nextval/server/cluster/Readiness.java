@@ -1,0 +1,103 @@
+package io.nextval.server.cluster;
+
+import io.nextval.server.consensus.raft.GroupReplica;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * The health checks that depend on this node's groups. Each returns the problem, or an empty string
+ * if there is none, within a second and never as a failure. Any thread.
+ *
+ * <p>Readiness has two users with different needs. A load balancer must keep a node while one group
+ * is unavailable: that group is unavailable through every node, and removing them all would stop
+ * the other groups too. A rolling update must not stop the next node before the restarted one has
+ * caught up. So a node first becomes ready when it has caught up in every group, and stays ready
+ * while any group answers it. A group that has no leader cannot be caught up with; the node waits
+ * for it only as long as an election can take.
+ */
+final class Readiness {
+    /** Several election timeouts, and time for a leader to reconnect to a restarted node. */
+    private static final long ELECTION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final String DISK_OVERDUE = "an fsync on the disk of this node is overdue";
+
+    private final List<GroupHealthProbe> groups;
+    private final BooleanSupplier diskOverdue;
+    private volatile boolean wasReady;
+
+    /** When this node last reached no quorum at all, or was behind a group's leader. */
+    private volatile long behindNanos = System.nanoTime();
+
+    Readiness(List<GroupReplica> replicas, BooleanSupplier diskOverdue) {
+        this.diskOverdue = diskOverdue;
+        groups = replicas.stream().map(GroupHealthProbe::new).toList();
+    }
+
+    /** Why clients of this node cannot draw numbers from every group right now. */
+    CompletableFuture<String> missing() {
+        return problems(probe());
+    }
+
+    /** Why a load balancer should not send clients to this node. */
+    CompletableFuture<String> notReady() {
+        if (diskOverdue.getAsBoolean()) {
+            return CompletableFuture.completedFuture(DISK_OVERDUE);
+        }
+        List<CompletableFuture<String>> probes = probe();
+        CompletableFuture<String> verdict =
+                problems(probes).thenApply(problems -> isReady(probes) ? "" : problems);
+        if (wasReady) { // the first answer decides: a group that hangs must not delay the check
+            for (CompletableFuture<String> probe : probes) {
+                var unused = probe.thenApply(problem -> problem.isEmpty() && verdict.complete(""));
+            }
+        }
+        return verdict;
+    }
+
+    /** As {@link #notReady}, once every group has answered since this node started. */
+    CompletableFuture<String> notStarted() {
+        return groups.stream().allMatch(GroupHealthProbe::hasCaughtUp) ? notReady() : missing();
+    }
+
+    private boolean isReady(List<CompletableFuture<String>> completed) {
+        boolean quorum = completed.stream().anyMatch(probe -> probe.join().isEmpty());
+        if (!wasReady) {
+            List<GroupHealthProbe> awaited = groups.stream().filter(g -> !g.hasCaughtUp()).toList();
+            long now = System.nanoTime();
+            if (!quorum || awaited.stream().anyMatch(GroupHealthProbe::hasLeader)) {
+                behindNanos = now;
+            } else if (awaited.isEmpty() || now - behindNanos > ELECTION_NANOS) {
+                wasReady = true;
+            }
+        }
+        return quorum && wasReady;
+    }
+
+    /** Every probe also advances the first wait, which must not depend on how often it is asked. */
+    private List<CompletableFuture<String>> probe() {
+        List<CompletableFuture<String>> probes =
+                groups.stream().map(GroupHealthProbe::missing).toList();
+        if (!wasReady) {
+            var unused = all(probes).thenRun(() -> isReady(probes));
+        }
+        return probes;
+    }
+
+    private static CompletableFuture<String> problems(List<CompletableFuture<String>> probes) {
+        return all(probes)
+                .thenApply(
+                        done ->
+                                probes.stream()
+                                        .map(CompletableFuture::join)
+                                        .filter(problem -> !problem.isEmpty())
+                                        .collect(Collectors.joining("; ")));
+    }
+
+    private static CompletableFuture<Void> all(List<CompletableFuture<String>> probes) {
+        return CompletableFuture.allOf(probes.toArray(new CompletableFuture<?>[0]));
+    }
+}

@@ -1,0 +1,152 @@
+package io.nextval.server.cluster.bootstrap;
+
+import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.raft.PeerClient;
+import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.security.tls.TlsFailures;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * How a node with an empty directory comes to a cluster that is there: it asks one of its nodes
+ * which groups there are, creates them, to learn and not to vote, and asks to be let in. The
+ * catalog records it; then the leaders of the groups find it, and give it a vote when it has caught
+ * up.
+ */
+public final class ClusterJoin implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
+    private static final long ASK_AGAIN_MILLIS = 500;
+
+    private final PeerClient client;
+    private final Map<String, HostPort> nodes = new TreeMap<>();
+    private final BooleanSupplier stopped;
+
+    /** Why there is no answer yet that counts. */
+    private String waitsFor = "an answer";
+
+    /**
+     * @param addresses of nodes of the cluster
+     * @param stopped tells to give up
+     */
+    public ClusterJoin(Collection<HostPort> addresses, ServerTls tls, BooleanSupplier stopped) {
+        addresses.forEach(address -> nodes.put("node at " + address, address));
+        this.client = PeerClient.asking(nodes, tls);
+        this.stopped = stopped;
+    }
+
+    /** A question to one node; null if it has to be asked again. */
+    private interface Question<T> {
+        @Nullable T ask(String node) throws IOException;
+    }
+
+    /**
+     * Waits until a node has said which cluster it belongs to.
+     *
+     * @param record of this node
+     * @return who this node is in the cluster; null if it gave up
+     */
+    public @Nullable NodeIdentity find(NodeRecord record) {
+        return ask(
+                record,
+                node -> {
+                    NodeIntroduction there =
+                            NodeIntroduction.parse(
+                                    client.question(node, NodeIntroduction.QUESTION));
+                    if (there.cluster() == null) {
+                        waitsFor = "the " + node + " does not belong to a cluster yet";
+                        return null;
+                    }
+                    Map<String, HostPort> all = new TreeMap<>(there.nodes());
+                    all.put(
+                            PeerIds.joined(record.id(), record.incarnation()),
+                            HostPort.parse(record.raftAddress()));
+                    return NodeIdentity.create(
+                            record.id(),
+                            record.incarnation(),
+                            there.cluster(),
+                            there.groups(),
+                            all,
+                            true);
+                });
+    }
+
+    /**
+     * Waits until the cluster has let this node in, or has refused it.
+     *
+     * @return why not, empty if it is in; null if it gave up
+     */
+    public @Nullable String admit(NodeRecord record, String zone) {
+        return ask(
+                record,
+                node -> {
+                    String answer =
+                            client.question(node, ControlRequestHandler.admit(record, zone));
+                    if (answer.startsWith(ControlRequestHandler.LATER)) {
+                        waitsFor =
+                                "the "
+                                        + node
+                                        + " says of the cluster:"
+                                        + answer.substring(ControlRequestHandler.LATER.length());
+                        return null;
+                    }
+                    return answer.equals(ControlRequestHandler.YES) ? "" : answer;
+                });
+    }
+
+    private <T> @Nullable T ask(NodeRecord record, Question<T> question) {
+        long reportAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+        while (!stopped.getAsBoolean()) {
+            for (String node : nodes.keySet()) {
+                try {
+                    T answer = question.ask(node);
+                    if (answer != null) {
+                        return answer;
+                    }
+                } catch (IOException e) {
+                    LOG.debug("the {} did not answer", node, e);
+                    waitsFor =
+                            TlsFailures.isRefusedCertificate(e)
+                                    ? refusedCertificate(node, record)
+                                    : "the " + node + " does not answer (" + e.getMessage() + ")";
+                }
+            }
+            if (System.nanoTime() - reportAt > 0) {
+                LOG.warn("still waiting for the cluster to let this node in: {}", waitsFor);
+                reportAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(ASK_AGAIN_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return null;
+            }
+        }
+        return null;
+    }
+
+    private static String refusedCertificate(String node, NodeRecord record) {
+        return "the "
+                + node
+                + " refuses the certificate of this node. If the cluster's tls_ca has signed it, run"
+                + " ALTER CLUSTER ADD HOST '"
+                + HostPort.parse(record.raftAddress()).host()
+                + "' there";
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,71 @@
+package io.nextval.server.cluster.directory;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Keeps everybody but its owner out of a data directory: snapshots hold verifiers of passwords. */
+final class DirectoryPermissions {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryPermissions.class);
+    private static final Set<PosixFilePermission> OWNER =
+            PosixFilePermissions.fromString("rwx------");
+
+    /**
+     * What may be in a data directory, see {@link DataDirectory}, and at the root of a file system.
+     */
+    private static final List<String> OURS =
+            List.of(
+                    "lock",
+                    "node.properties",
+                    "node.properties.tmp",
+                    "incarnation.properties",
+                    "incarnation.properties.tmp",
+                    "raft",
+                    "peers",
+                    "peers.tmp",
+                    "refused",
+                    "lost+found");
+
+    private DirectoryPermissions() {}
+
+    /** Creates the directory if need be, and closes it to others where the system knows of them. */
+    static void create(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(directory, PosixFileAttributeView.class);
+        if (view == null || OWNER.containsAll(view.readAttributes().permissions())) {
+            return;
+        }
+        if (!isOurs(directory)) {
+            LOG.warn(
+                    "other users may look into the data directory {}, which has files that are not"
+                            + " Nextval's; choose a directory of its own with --data",
+                    directory);
+            return;
+        }
+        try {
+            view.setPermissions(OWNER);
+        } catch (IOException e) {
+            LOG.warn(
+                    "other users may look into the data directory {}: chmod 700 it ({})",
+                    directory,
+                    e.toString());
+        }
+    }
+
+    /** False for a directory that others need too, as /tmp. */
+    private static boolean isOurs(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.allMatch(file -> OURS.contains(file.getFileName().toString()));
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package io.nextval.server.cluster.directory;
+
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.raft.PeerIds;
+
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * The node that owns a data directory; kept in its {@code node.properties} as long as it lives.
+ *
+ * @param id the node's name
+ * @param incarnation random identity of this directory: a node that comes with another one has lost
+ *     its log
+ * @param clusterId identity of the cluster, part of each group's identity
+ * @param groups how many groups the cluster was formed with, the catalog included
+ * @param peers where the nodes were found last, this one included, by the names of {@link PeerIds}
+ * @param formed false while the groups are being created for the first time
+ * @param joined whether the node came to a cluster that was there
+ * @param met ids of all nodes that were ever in the cluster, as far as this one knows
+ * @param starts how many starts with this directory the catalog was told of, see {@link StartCount}
+ */
+public record NodeIdentity(
+        String id,
+        UUID incarnation,
+        UUID clusterId,
+        int groups,
+        Map<String, HostPort> peers,
+        boolean formed,
+        boolean joined,
+        Set<String> met,
+        long starts) {
+    private static final String FORMAT = "1";
+
+    public NodeIdentity {
+        peers = new TreeMap<>(peers);
+        met = new TreeSet<>(met);
+        peers.keySet().stream().map(PeerIds::node).forEach(met::add);
+    }
+
+    /** One of a new node, which has formed nothing yet. */
+    public static NodeIdentity create(
+            String id,
+            UUID incarnation,
+            UUID clusterId,
+            int groups,
+            Map<String, HostPort> peers,
+            boolean joined) {
+        return new NodeIdentity(
+                id, incarnation, clusterId, groups, peers, false, joined, Set.of(), 0);
+    }
+
+    public NodeIdentity withFormed() {
+        return new NodeIdentity(
+                id, incarnation, clusterId, groups, peers, true, joined, met, starts);
+    }
+
+    public NodeIdentity withPeers(Map<String, HostPort> found) {
+        return new NodeIdentity(
+                id, incarnation, clusterId, groups, found, formed, joined, met, starts);
+    }
+
+    public NodeIdentity withPeer(String peer, HostPort at) {
+        Map<String, HostPort> found = new TreeMap<>(peers);
+        found.put(peer, at);
+        return withPeers(found);
+    }
+
+    NodeIdentity withStarts(long number) {
+        return new NodeIdentity(
+                id, incarnation, clusterId, groups, peers, formed, joined, met, number);
+    }
+
+    /** What Ratis calls this node. */
+    public String peerId() {
+        return joined ? PeerIds.joined(id, incarnation) : id;
+    }
+
+    public static String peersText(Map<String, HostPort> peers) {
+        StringJoiner text = new StringJoiner(",");
+        new TreeMap<>(peers).forEach((peer, address) -> text.add(peer + "=" + address));
+        return text.toString();
+    }
+
+    /** Reads what {@link #peersText} wrote. */
+    public static Map<String, HostPort> peers(String text) {
+        Map<String, HostPort> peers = new TreeMap<>();
+        for (String peer : text.split(",", -1)) {
+            int at = peer.indexOf('=');
+            peers.put(peer.substring(0, at), HostPort.parse(peer.substring(at + 1)));
+        }
+        return peers;
+    }
+
+    Properties toProperties() {
+        Properties p = new Properties();
+        p.setProperty("format", FORMAT);
+        p.setProperty("id", id);
+        p.setProperty("incarnation", incarnation.toString());
+        p.setProperty("cluster", clusterId.toString());
+        p.setProperty("groups", Integer.toString(groups));
+        p.setProperty("peers", peersText(peers));
+        p.setProperty("formed", Boolean.toString(formed));
+        p.setProperty("joined", Boolean.toString(joined));
+        p.setProperty("met", String.join(",", met));
+        p.setProperty("starts", Long.toString(starts));
+        return p;
+    }
+
+    static NodeIdentity of(Properties p, String file) {
+        String format = p.getProperty("format", "");
+        if (!format.equals(FORMAT)) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    file
+                            + " has format '"
+                            + format
+                            + "', this version reads format "
+                            + FORMAT
+                            + "; is the directory Nextval's, and not written by a newer version?");
+        }
+        try {
+            return new NodeIdentity(
+                    p.getProperty("id"),
+                    UUID.fromString(p.getProperty("incarnation")),
+                    UUID.fromString(p.getProperty("cluster")),
+                    Integer.parseInt(p.getProperty("groups")),
+                    peers(p.getProperty("peers")),
+                    Boolean.parseBoolean(p.getProperty("formed")),
+                    Boolean.parseBoolean(p.getProperty("joined")),
+                    Set.of(p.getProperty("met", p.getProperty("id")).split(",", -1)),
+                    Long.parseLong(p.getProperty("starts", "0")));
+        } catch (RuntimeException e) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    file
+                            + " cannot be read ("
+                            + e.getMessage()
+                            + "); this node cannot come back, not even with a backup of its"
+                            + " directory: the others go on without it while they are a majority",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.nextval.server.cluster.directory;
+
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.raft.Fsync;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The data directory of a node that does not run, locked, and the exchange of all that is in it for
+ * a cluster of this one node. The caller's thread.
+ *
+ * <pre>
+ *   recovered/                the data directory of the new cluster, while it is made
+ *   lost-cluster-ID/          what was there before: node.properties and raft/
+ * </pre>
+ *
+ * <p><b>Why it may end at any moment.</b> Until {@code raft} is moved away, the directory is what
+ * it was, and the next try begins anew. From then on the new one is whole, and the next try goes on
+ * with the same steps. Between the two the directory's identity and groups do not belong together,
+ * and no node starts from it.
+ */
+public final class StoppedNode implements AutoCloseable {
+    private static final String RECOVERED = "recovered";
+    private static final String LOST = "lost-cluster-";
+    private static final String IDENTITY = "node.properties";
+    private static final String RAFT = "raft";
+    private static final String RETIRED = "was retired by nextval recover";
+
+    private final DataDirectory directory;
+    private final NodeIdentity identity;
+    private final boolean resumed;
+    private final UUID newIncarnation = UUID.randomUUID();
+
+    private StoppedNode(DataDirectory directory, NodeIdentity identity, boolean resumed) {
+        this.directory = directory;
+        this.identity = identity;
+        this.resumed = resumed;
+    }
+
+    /**
+     * Locks the directory, and ends an exchange that was interrupted.
+     *
+     * @throws StartupException if there is none, a node uses it, or it has no groups
+     */
+    public static StoppedNode open(Path data) {
+        if (!Files.exists(data.resolve(IDENTITY)) && !Files.exists(data.resolve(RAFT))) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    data + " is not the data directory of a node; correct --data");
+        }
+        DataDirectory directory = DataDirectory.open(data);
+        try {
+            boolean resumed = resume(data);
+            NodeIdentity identity = directory.identity();
+            if (directory.lostIdentity()) {
+                throw new StartupException(
+                        StartupException.EXIT_DATA,
+                        data + " has lost " + IDENTITY + ", which says what its groups are");
+            }
+            if (identity == null || !identity.formed()) {
+                throw new StartupException(
+                        StartupException.EXIT_DATA,
+                        "the node of " + data + " was never part of a cluster that has formed");
+            }
+            return new StoppedNode(directory, identity, resumed);
+        } catch (IOException e) {
+            directory.close();
+            throw failed(data, e);
+        } catch (RuntimeException e) {
+            directory.close();
+            throw e;
+        }
+    }
+
+    /** Whether an exchange was interrupted and is done since this was opened. */
+    public boolean resumed() {
+        return resumed;
+    }
+
+    public String id() {
+        return identity.id();
+    }
+
+    public UUID clusterId() {
+        return identity.clusterId();
+    }
+
+    /** What the directory is known by in the new cluster. */
+    public UUID newIncarnation() {
+        return newIncarnation;
+    }
+
+    /** How many groups there are, the catalog included. */
+    public int groups() {
+        return identity.groups();
+    }
+
+    /** Where the other nodes found this one. */
+    public HostPort address() {
+        HostPort address = identity.peers().get(identity.peerId());
+        return address == null ? new HostPort("127.0.0.1", 0) : address;
+    }
+
+    /** Where the groups are. */
+    public Path raft() {
+        return directory.raft();
+    }
+
+    /** Whether the node knows of no other node. */
+    public boolean alone() {
+        return identity.peers().size() < 2;
+    }
+
+    /**
+     * Durably marks the directory so that no server starts from it again.
+     *
+     * @throws StartupException if it cannot be written
+     */
+    public void retire() {
+        directory.refuse(
+                identity,
+                "the data directory of node "
+                        + id()
+                        + " "
+                        + RETIRED
+                        + ", and serving from it could issue numbers twice. Start the node with an"
+                        + " empty directory and --join, see docs/recovery.md");
+    }
+
+    /** Whether {@link #retire} marked this directory, or the one that it is a copy of. */
+    public boolean retired() {
+        return directory.refusal(identity).contains(RETIRED);
+    }
+
+    /** Writes the groups of a new cluster. */
+    public interface Groups {
+        void create(Path raft, UUID clusterId) throws IOException;
+    }
+
+    /**
+     * Makes of the directory that of a cluster of one node, with an identity that no other has.
+     *
+     * @return where the old groups are kept
+     * @throws StartupException if it cannot be written
+     */
+    public Path exchange(Groups groups) {
+        Path data = directory.path();
+        Path made = data.resolve(RECOVERED);
+        UUID clusterId = UUID.randomUUID();
+        try {
+            delete(made);
+            try (DataDirectory recovered = DataDirectory.open(made)) {
+                groups.create(recovered.raft(), clusterId);
+                recovered.save(
+                        new NodeIdentity(
+                                identity.id(),
+                                newIncarnation,
+                                clusterId,
+                                identity.groups(),
+                                Map.of(identity.id(), address()),
+                                true,
+                                false,
+                                identity.met(),
+                                0));
+            }
+            forceAll(made);
+            Path lost = data.resolve(LOST + identity.clusterId());
+            Files.createDirectories(lost);
+            Files.copy(
+                    data.resolve(IDENTITY),
+                    lost.resolve(IDENTITY),
+                    StandardCopyOption.REPLACE_EXISTING);
+            forceAll(lost);
+            move(data.resolve(RAFT), lost.resolve(RAFT));
+            resume(data);
+            return lost;
+        } catch (IOException e) {
+            throw failed(data, e);
+        }
+    }
+
+    /** Does what is left of an exchange once the old groups were moved away; false if nothing. */
+    private static boolean resume(Path data) throws IOException {
+        Path made = data.resolve(RECOVERED);
+        Path identity = made.resolve(IDENTITY);
+        boolean moved = !Files.exists(data.resolve(RAFT));
+        boolean unfinished = !moved && Files.exists(made.resolve(RAFT));
+        if (unfinished || !Files.exists(identity)) {
+            return false;
+        }
+        if (moved) {
+            move(made.resolve(RAFT), data.resolve(RAFT));
+        }
+        move(identity, data.resolve(IDENTITY));
+        delete(made);
+        return true;
+    }
+
+    private static void move(Path from, Path to) throws IOException {
+        Fsync.rename(from, to);
+        Fsync.parentOf(from);
+    }
+
+    private static void forceAll(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                Fsync.of(file);
+            }
+        }
+        Fsync.parentOf(directory);
+    }
+
+    private static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static StartupException failed(Path data, IOException e) {
+        return new StartupException(
+                StartupException.EXIT_DATA,
+                "the data directory "
+                        + data
+                        + " cannot be changed ("
+                        + e
+                        + "); free or repair the"
+                        + " disk, then run the same command again",
+                e);
+    }
+
+    @Override
+    public void close() {
+        directory.close();
+    }
+}

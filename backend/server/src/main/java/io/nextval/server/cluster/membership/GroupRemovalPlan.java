@@ -1,0 +1,125 @@
+package io.nextval.server.cluster.membership;
+
+import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.state.GroupState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What one group does when a node leaves: the steps of {@link GroupLayout}, tried on paper. Each of
+ * them takes an answer of a majority before it and of a majority after it; without, the group would
+ * stand still.
+ */
+final class GroupRemovalPlan {
+    /** More than any cluster takes. */
+    private static final int STEPS_MAX = 1_000;
+
+    private static final String RECOVERY =
+            " If that is impossible, use nextval recover: see docs/recovery.md.";
+
+    private final String node;
+    private final NodeRemovalPlan.Group group;
+    private final NodeRemovalPlan.Cluster cluster;
+    private final List<String> staying;
+    private final List<String> wanted;
+    private GroupPeers now;
+
+    /**
+     * @param cluster in which the node is marked as leaving
+     */
+    GroupRemovalPlan(String node, NodeRemovalPlan.Group group, NodeRemovalPlan.Cluster cluster) {
+        this.node = node;
+        this.group = group;
+        this.cluster = cluster;
+        this.staying = cluster.nodes().stream().filter(n -> !n.leaving()).map(PeerIds::of).toList();
+        this.wanted =
+                GroupLayout.members(
+                        group.number(),
+                        cluster.groups().size() - 1,
+                        cluster.nodes(),
+                        cluster.replicas());
+        this.now = group.peers();
+    }
+
+    /** Takes all steps; returns what is in the way, null if nothing is. */
+    NodeRemovalPlan.@Nullable Blocked take() {
+        if (now.voters().isEmpty()) {
+            return new NodeRemovalPlan.Blocked(
+                    "this node does not have " + name() + " yet", "Try again in a moment.");
+        } else if (spare() < 0) {
+            NodeRemovalPlan.Blocked lost = blocked(" has no majority", now.voters(), false);
+            return new NodeRemovalPlan.Blocked(lost.cause(), lost.remedy() + RECOVERY);
+        } else if (!now.settled()) {
+            return new NodeRemovalPlan.Blocked(
+                    name() + " is still changing its members",
+                    "Try again soon; if that does not help, start all nodes.");
+        }
+        for (int i = 0; i < STEPS_MAX; i++) {
+            GroupPeers next = GroupLayout.step(now, leader(), wanted, staying, this::answers);
+            if (next == null) {
+                break;
+            }
+            now = next;
+            if (spare() < 0) {
+                return blocked(" would have no majority without " + node, now.voters(), true);
+            }
+        }
+        return now.voters().stream().map(PeerIds::node).anyMatch(node::equals)
+                ? blocked(" has no member but " + node, now.learners(), false)
+                : null;
+    }
+
+    /** Who leads from here on: a leader that leaves hands over before, if anybody can take it. */
+    private String leader() {
+        return now.voters().stream()
+                .filter(member -> staying.contains(member) && answers(member))
+                .min(Comparator.comparing(member -> !PeerIds.node(member).equals(group.leader())))
+                .orElse(now.voters().get(0));
+    }
+
+    private boolean answers(String peer) {
+        return cluster.heard().contains(PeerIds.node(peer));
+    }
+
+    /** How many more of the members may fail; less than 0 if there is no majority. */
+    int spare() {
+        long answering = now.voters().stream().filter(this::answers).count();
+        return (int) answering - (now.voters().size() / 2 + 1);
+    }
+
+    private NodeRemovalPlan.Blocked blocked(String what, List<String> needed, boolean orRemoved) {
+        List<String> silent =
+                needed.stream().filter(peer -> !answers(peer)).map(PeerIds::node).toList();
+        return new NodeRemovalPlan.Blocked(
+                name()
+                        + what
+                        + ": "
+                        + NodeNames.and(silent)
+                        + (silent.size() == 1 ? " does not answer" : " do not answer"),
+                "Start "
+                        + NodeNames.or(silent)
+                        + " again"
+                        + (orRemoved ? ", or remove " + silent.get(0) + " first." : "."));
+    }
+
+    /** What the group does, in a line; once the steps are taken. */
+    String line() {
+        boolean leads = group.leader().equals(node);
+        List<String> members = now.voters().stream().map(PeerIds::node).toList();
+        return name()
+                + ": "
+                + (leads ? node + " hands over the lead, " : "")
+                + NodeNames.and(members)
+                + (members.size() == 1 ? " votes" : " vote");
+    }
+
+    private String name() {
+        return group.number() == GroupState.CATALOG_GROUP
+                ? "the catalog"
+                : "group " + group.number();
+    }
+}

@@ -1,0 +1,93 @@
+package io.nextval.server.cluster.membership;
+
+import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.state.view.KnownNode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Gives the votes of dead nodes to live learners: a pure function that a leader consults when
+ * {@link GroupLayout} has no step to take.
+ *
+ * <p><b>Why it is safe.</b> Each step is one Raft configuration change that promotes only learners
+ * which have the log, and demotes at most one voter, which is dead. So the number of live voters
+ * only rises, and rises at least as much as the quorum does.
+ *
+ * <p><b>Why it does not flap.</b> The dead node stays in the group as a learner, and in the layout.
+ * {@link GroupLayout} takes the substitute's vote away only to give it to a node of the layout that
+ * follows the log again. That holds for every leader, of older versions too, whatever it knows
+ * about the failure.
+ */
+final class VoterReplacement {
+    private final List<String> wanted;
+    private final Map<String, String> zones = new HashMap<>();
+    private final Predicate<String> dead;
+    private final Predicate<String> ready;
+
+    /**
+     * @param wanted the group's voters according to {@link GroupLayout#members}
+     * @param dead whether a peer has been away for longer than a restart takes
+     * @param ready whether a peer answers and has nearly all of the log
+     */
+    VoterReplacement(
+            List<String> wanted,
+            List<KnownNode> nodes,
+            Predicate<String> dead,
+            Predicate<String> ready) {
+        this.wanted = wanted;
+        this.dead = dead;
+        this.ready = ready;
+        nodes.stream()
+                .filter(node -> !node.leaving())
+                .forEach(node -> zones.put(PeerIds.of(node), node.zone()));
+    }
+
+    /** The next change of a settled group; null if none is needed or possible. */
+    @Nullable GroupPeers next(GroupPeers now) {
+        GroupPeers filled = fill(now);
+        if (filled != null) {
+            return filled;
+        }
+        return now.voters().stream()
+                .filter(dead)
+                .findFirst()
+                .map(voter -> promote(now.demoted(voter)))
+                .orElse(null);
+    }
+
+    /** Brings a group that waits for a dead learner to the next odd number of voters. */
+    private @Nullable GroupPeers fill(GroupPeers now) {
+        boolean waitsInVain =
+                now.voters().size() < wanted.size()
+                        && wanted.stream().filter(now.learners()::contains).anyMatch(dead);
+        GroupPeers next = waitsInVain ? promote(now) : null;
+        return next != null && next.voters().size() % 2 == 0 ? promote(next) : next;
+    }
+
+    /**
+     * Promotes the best learner; null if none is ready. A node of the layout is best, because it
+     * would get the vote anyway; then one from the zone that has the fewest voters.
+     */
+    private @Nullable GroupPeers promote(GroupPeers now) {
+        return now.learners().stream()
+                .filter(zones::containsKey)
+                .filter(dead.negate().and(ready))
+                .min(
+                        Comparator.comparing((String learner) -> !wanted.contains(learner))
+                                .thenComparingLong(learner -> votersInZoneOf(learner, now)))
+                .map(now::withMember)
+                .orElse(null);
+    }
+
+    private long votersInZoneOf(String learner, GroupPeers now) {
+        String zone = zones.getOrDefault(learner, "");
+        return now.voters().stream().filter(voter -> zone.equals(zones.get(voter))).count();
+    }
+}

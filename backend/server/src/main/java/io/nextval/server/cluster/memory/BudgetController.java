@@ -1,0 +1,174 @@
+package io.nextval.server.cluster.memory;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.cluster.memory.BudgetShares.Share;
+import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.command.SetBudget;
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.state.memory.GroupMemory;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.memory.MemoryUsage;
+import io.nextval.server.threads.DaemonThreads;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps the memory budget of the groups that this node leads up to date, on a thread of its own.
+ *
+ * <p>The catalog's leader finds the smallest heap ({@link HeapSurvey}) and writes it to the catalog
+ * once every node can read budgets. Every node stores every group, so each leader reads that heap
+ * and all groups' use from its own replicas, and writes its group's limit ({@link BudgetShares}) to
+ * the group's log. Only the log decides what is refused, so replicas never disagree.
+ */
+public final class BudgetController implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BudgetController.class);
+    private static final long TICK_MILLIS = 100;
+    private static final int TICKS_PER_LOOK = 10;
+
+    /** A sweep that frees so many keys, or a sixteenth of all, is followed by another at once. */
+    private static final int KEYS_WORTH_SWEEPING = 4_096;
+
+    private final ClusterView view;
+    private final HeapPlan own;
+    private final MemoryMonitor watch;
+    private final List<Proposals> groups = new ArrayList<>();
+    private final ScheduledExecutorService thread;
+    private @Nullable HeapSurvey survey;
+    private long ticks;
+    private boolean failed;
+
+    /** What this node proposed last to one group. */
+    private static final class Proposals {
+        CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
+        int keysBefore;
+    }
+
+    /** Starts the thread, and tells other nodes this node's heap. */
+    public BudgetController(ClusterView view) {
+        this.view = view;
+        this.own = HeapPlan.ofNode(view.config().embedded());
+        this.watch = new MemoryMonitor(view.replicas());
+        view.replicas().forEach(replica -> groups.add(new Proposals()));
+        view.others()
+                .answerWith(PeerStatusExchange.WHICH_HEAP, () -> Long.toString(own.heapBytes()));
+        thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("memory-budget"));
+        var unused =
+                thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void tick() {
+        try {
+            boolean looks = ticks++ % TICKS_PER_LOOK == 0;
+            long heapBytes = smallestHeap();
+            HeapPlan plan = heapBytes == 0 ? own : new HeapPlan(heapBytes);
+            List<Share> shares = view.replicas().stream().map(BudgetController::share).toList();
+            long used = shares.stream().mapToLong(Share::usedBytes).sum();
+            view.setFullWithoutBudget(heapBytes == 0 && used >= plan.dataBytes(shares.size()));
+            if (looks) {
+                view.setMemory(watch.look(plan));
+            }
+            boolean sweeps = looks && isWorthSweeping(view.memory());
+            for (GroupReplica replica : view.replicas()) {
+                // Other groups follow the catalog's log, which shows that all nodes read budgets.
+                if (heapBytes != 0
+                        && replica.leading()
+                        && (replica.group() == 0 || loggedHeap() != 0)) {
+                    update(replica, plan, shares, sweeps);
+                }
+            }
+            failed = false;
+        } catch (RuntimeException e) {
+            if (!failed && !thread.isShutdown()) {
+                LOG.warn("the memory budget could not be updated; trying again", e);
+            }
+            failed = true;
+        }
+    }
+
+    /** Keys and blocks expire only while entries are applied, and an idle group has none. */
+    private static boolean isWorthSweeping(MemoryReport report) {
+        MemoryUsage usage = report.usage();
+        return usage.bytes(MemoryUsage.Kind.KEYS) + usage.bytes(MemoryUsage.Kind.BLOCKS) > 0
+                && (report.near().contains(MemoryReport.Limit.DATA)
+                        || report.near().contains(MemoryReport.Limit.KEYS));
+    }
+
+    private long loggedHeap() {
+        return view.replicas().get(0).state().memory().budget().heapBytes();
+    }
+
+    /** 0 while no budget may be written. */
+    private long smallestHeap() {
+        long found = 0;
+        if (!view.replicas().get(0).leading()) {
+            survey = null;
+        } else {
+            if (survey == null) {
+                survey = new HeapSurvey(view, own.heapBytes());
+            }
+            found = survey.poll();
+        }
+        return Math.min(found != 0 ? found : loggedHeap(), own.heapBytes());
+    }
+
+    private static Share share(GroupReplica replica) {
+        GroupMemory memory = replica.state().memory();
+        MemoryBudget budget = memory.budget();
+        return new Share(
+                memory.dataBytes(), budget.isSet() ? budget.dataBytes() : BudgetShares.UNSET);
+    }
+
+    private void update(GroupReplica replica, HeapPlan plan, List<Share> shares, boolean sweeps) {
+        Proposals proposals = groups.get(replica.group());
+        if (!proposals.latest.isDone()) {
+            return;
+        }
+        MemoryBudget now = replica.state().memory().budget();
+        long limit = BudgetShares.limit(plan.dataBytes(shares.size()), shares, replica.group());
+        if (limit > now.dataBytes() && !seesAllGroups()) {
+            limit = now.dataBytes();
+        }
+        long ceiling =
+                BudgetShares.ceiling(
+                        plan.dataBytes(shares.size()), shares, replica.group(), now.ceilingBytes());
+        MemoryBudget next =
+                new MemoryBudget(plan.heapBytes(), limit, plan.sideBytes(shares.size()), ceiling);
+        int keys = replica.state().keyCount();
+        int freed = proposals.keysBefore - keys;
+        boolean sweepsOn = freed > 0 && freed >= Math.min(keys / 16, KEYS_WORTH_SWEEPING);
+        proposals.keysBefore = 0;
+        if (!next.equals(now) || sweeps || sweepsOn) {
+            if (replica.group() == 0 && next.heapBytes() != now.heapBytes()) {
+                LOG.info(
+                        "the memory budget is {} MiB, from a smallest heap of {} MiB",
+                        plan.dataBytes(shares.size()) >> 20,
+                        plan.heapBytes() >> 20);
+            }
+            proposals.keysBefore = keys;
+            proposals.latest =
+                    replica.order(
+                            new SetBudget(next.heapBytes(), limit, next.sideBytes(), ceiling));
+        }
+    }
+
+    /** False while a replica here catches up: its group may use more than this node knows. */
+    private boolean seesAllGroups() {
+        return view.replicas().stream().allMatch(m -> m.keepsUp() || m.leader().isEmpty());
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+    }
+}

@@ -1,0 +1,73 @@
+package io.nextval.server.config;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/**
+ * Refuses a node that other machines could use without showing who they are, unless its operator
+ * says that this is meant.
+ */
+final class Exposure {
+    private Exposure() {}
+
+    /**
+     * Looks where the node listens.
+     *
+     * @throws StartupException with exit code 2, and what to do
+     */
+    static void check(NodeConfig config) {
+        SecurityConfig security = config.security();
+        if (security.insecure()) {
+            return;
+        }
+        checkClients("listen", config.listen(), security.auth());
+        checkClients("postgres", config.postgres(), security.auth());
+        // A node without peers serves its Raft port all the same, and believes what a node says
+        // there.
+        if (!security.tls().mutualBetweenNodes() && !loopback(config.raft())) {
+            throw refused(
+                    "everybody who reaches "
+                            + config.raft()
+                            + " could act as a node of this cluster: it listens beyond this machine"
+                            + " without mutual TLS. Set "
+                            + (config.single()
+                                    ? "--raft 127.0.0.1:" + config.raft().port()
+                                    : "--tls_cert, --tls_key and --tls_ca")
+                            + "; or --insecure true if that is meant");
+        }
+    }
+
+    private static void checkClients(String option, @Nullable HostPort listen, Auth auth) {
+        if (listen != null && auth == Auth.TRUST && !loopback(listen)) {
+            throw refused(
+                    "this node would let everybody who reaches "
+                            + listen
+                            + " do everything: it listens beyond this machine with auth=trust. Set"
+                            + " --auth scram or --auth cert, or --"
+                            + option
+                            + " 127.0.0.1:"
+                            + listen.port()
+                            + "; or --insecure true if that is meant");
+        }
+    }
+
+    /** A name that cannot be resolved is not taken for this machine. */
+    private static boolean loopback(HostPort address) {
+        try {
+            for (InetAddress resolved : InetAddress.getAllByName(address.host())) {
+                if (!resolved.isLoopbackAddress()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static StartupException refused(String message) {
+        return new StartupException(StartupException.EXIT_USAGE, message);
+    }
+}

@@ -1,0 +1,59 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.state.Answer;
+
+import org.apache.ratis.server.RaftServer;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Lets a leader test a follower's disk by writing an entry that changes nothing. A transfer of the
+ * leadership to a follower with a hung disk would stop the group for seconds, and in an idle group
+ * such a follower looks up to date. This test needs no help from the follower, so it covers older
+ * versions too.
+ */
+final class DiskCheck {
+    /** Enough for a slow disk to finish the fsync that it is in, and one more. */
+    private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_400);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private DiskCheck() {}
+
+    /** Writes a barrier that no read waits for. Never blocks. */
+    static void write(GroupReplica replica) {
+        CompletableFuture<Answer> unused = replica.order(new Command.Barrier(0, 0));
+    }
+
+    /**
+     * Whether the node gets a new entry onto its disk in time. Blocks; the group serves meanwhile.
+     */
+    static boolean passes(GroupReplica replica, String node) {
+        RaftServer.Division leader = replica.division();
+        if (leader == null || !replica.leading()) {
+            return false;
+        }
+        long entry = leader.getRaftLog().getNextIndex();
+        write(replica);
+        long end = System.nanoTime() + WAIT_NANOS_MAX;
+        while (!hasCommitted(leader, node, entry)) {
+            if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return true;
+    }
+
+    /** A follower reports no commit index beyond what it has flushed. */
+    private static boolean hasCommitted(RaftServer.Division leader, String node, long entry) {
+        return leader.getCommitInfos().stream()
+                .anyMatch(
+                        info ->
+                                PeerIds.node(info.getServer().getId().toStringUtf8()).equals(node)
+                                        && info.getCommitIndex() >= entry);
+    }
+}

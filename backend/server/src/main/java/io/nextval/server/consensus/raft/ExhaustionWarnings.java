@@ -1,0 +1,109 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.DataType;
+import io.nextval.sql.Identifier;
+import io.nextval.sql.SequenceDefinition;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Says in the log of a group's leader that a sequence nears its end, while there is time. Of many,
+ * it names some and tells where the others are found. The applying thread only.
+ */
+final class ExhaustionWarnings {
+    private static final Logger LOG = LoggerFactory.getLogger(ExhaustionWarnings.class);
+
+    static final int LINES_PER_HOUR = 20;
+
+    private static final String OTHERS =
+            ". For an hour, no other sequence of this group is named here: SELECT name, ends_in"
+                    + " FROM nextval.sequences ORDER BY percent_used DESC LIMIT 20";
+
+    private static final HexFormat HEX = HexFormat.of();
+
+    private final LongSupplier nanos;
+    private long hourStartNanos;
+    private int lines;
+
+    /**
+     * @param nanos a clock like {@link System#nanoTime}
+     */
+    ExhaustionWarnings(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    void tell(List<SequenceInfo> sequences) {
+        for (SequenceInfo sequence : sequences) {
+            long now = nanos.getAsLong();
+            if (lines == 0 || now - hourStartNanos >= TimeUnit.HOURS.toNanos(1)) {
+                hourStartNanos = now;
+                lines = 0;
+            }
+            if (lines < LINES_PER_HOUR) {
+                lines++;
+                LOG.warn("{}", text(sequence) + (lines == LINES_PER_HOUR ? OTHERS : ""));
+            }
+        }
+    }
+
+    static String text(SequenceInfo sequence) {
+        SequenceDefinition definition = sequence.definition();
+        String name =
+                printable(
+                        Identifier.quoteIfNeeded(sequence.schema())
+                                + '.'
+                                + Identifier.quoteIfNeeded(sequence.name()));
+        String time = TimeLeft.text(sequence);
+        return "sequence "
+                + name
+                + " has used "
+                + NumbersLeft.markPassed(definition, sequence.lastValue())
+                + " % of its numbers; "
+                + sequence.numbersLeft()
+                + " are left"
+                + (time == null || time.equals(TimeLeft.ENDED)
+                        ? ""
+                        : ", for " + time + " at the present rate")
+                + ". "
+                + wayOn(definition, "ALTER SEQUENCE " + name);
+    }
+
+    /** What lets it go on, as far as its type can: the bound that it nears may move. */
+    private static String wayOn(SequenceDefinition definition, String alter) {
+        boolean up = definition.increment() > 0;
+        DataType type = definition.dataType();
+        boolean atEndOfType =
+                up ? definition.maxValue() == type.max() : definition.minValue() == type.min();
+        String again = "to begin again at the other end: " + alter + " CYCLE";
+        if (!atEndOfType) {
+            String bound = up ? " MAXVALUE " + type.max() : " MINVALUE " + type.min();
+            return "To go on: " + alter + bound + "; " + again;
+        } else if (type != DataType.BIGINT) {
+            return "To go on: " + alter + " AS bigint; " + again;
+        }
+        return "T" + again.substring(1);
+    }
+
+    /** A name may have a line break in it. */
+    private static String printable(String name) {
+        StringBuilder shown = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
+                shown.append("\\u").append(HEX.toHexDigits(c));
+            } else {
+                shown.append(c);
+            }
+        }
+        return shown.toString();
+    }
+}

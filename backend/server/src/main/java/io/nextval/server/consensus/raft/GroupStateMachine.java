@@ -1,0 +1,487 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.consensus.replication.ReceivedConfiguration;
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.view.SequenceInfo;
+
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Ratis' face of one group's {@link GroupState}: feeds it the committed entries in order, saves and
+ * loads its snapshots, and tells the {@link GroupReplica} who leads. The state itself is pure; all
+ * that touches threads, files and Ratis is here.
+ *
+ * <p>{@link #state} is changed by Ratis' apply thread of this group only (and while it is stopped,
+ * by the snapshot installation); other threads may read what {@link GroupState} publishes for them.
+ */
+final class GroupStateMachine extends BaseStateMachine {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
+    private static final long SAVE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * What a node that starts again has to apply at most: some 0.3 seconds of work. A new sequence
+     * counts as much as an entry, which may make hundreds, and a long entry as much as several. A
+     * large state, which takes long to write, is saved less often.
+     */
+    private static final long ENTRIES_UNSAVED_MAX = 10_000;
+
+    private static final int LOG_BYTES_FOR_AN_ENTRY = 200;
+    private static final int STATE_BYTES_FOR_AN_ENTRY = 400;
+
+    /** At full load, what is written of a large state takes so small a part of the time. */
+    private static final int TIMES_BETWEEN_SAVES = 10;
+
+    /** A node that starts has better things to do. */
+    private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final SnapshotRetentionPolicy KEPT =
+            new SnapshotRetentionPolicy() {
+                @Override
+                public int getNumSnapshotsRetained() {
+                    return RaftSettings.SNAPSHOTS_KEPT;
+                }
+            };
+
+    private final SnapshotFiles snapshots = new SnapshotFiles();
+    private final AtomicBoolean saving = new AtomicBoolean();
+    private final AtomicBoolean ordered = new AtomicBoolean();
+    private final int group;
+    private final GroupReplica replica;
+    private final ExecutorService saver;
+    private final Consumer<StartupException> fatal;
+
+    /** Held while an entry is applied, and by {@link #look}. */
+    private final ReentrantLock changing = new ReentrantLock();
+
+    private final LogTimes times;
+    private @Nullable RaftGroupMemberId id;
+    private final ExhaustionWarnings exhaustionWarnings = new ExhaustionWarnings(System::nanoTime);
+
+    private volatile GroupState state;
+
+    /**
+     * The last entry in the newest snapshot on the disk. It only grows: an installed one can
+     * overtake one that is still being saved, and Ratis ends a group that tells of less than
+     * before.
+     */
+    private final AtomicLong snapshotIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
+
+    /** How many sequences are in it. */
+    private volatile int savedSequences;
+
+    /** What the entries since the last one count for by their length; the apply thread only. */
+    private long unsavedLength;
+
+    /** After one that failed: a long log asks for another with each entry. */
+    private volatile long saveNotBefore = System.nanoTime();
+
+    /** After one that took long; only an order comes before this. */
+    private volatile long restUntil = System.nanoTime();
+
+    /** The last one that Ratis was told of; the apply thread only. */
+    private long reportedIndex = RaftLog.INVALID_LOG_INDEX;
+
+    /** After so many entries the state is saved, whether or not Ratis asks. */
+    private volatile long saveAfterEntries = ENTRIES_UNSAVED_MAX;
+
+    /** The log has a configuration that no file has, so no snapshot may replace the log. */
+    private volatile boolean configurationUnsaved;
+
+    /** No state is saved unasked before this time. */
+    private long startedNanos = System.nanoTime();
+
+    GroupStateMachine(
+            int group,
+            GroupReplica replica,
+            ExecutorService saver,
+            Consumer<StartupException> fatal) {
+        this.group = group;
+        this.replica = replica;
+        this.saver = saver;
+        this.fatal = fatal;
+        this.times = replica.times();
+        this.state = GroupState.empty(group);
+    }
+
+    GroupState state() {
+        return state;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage)
+            throws IOException {
+        super.initialize(server, groupId, raftStorage);
+        id = RaftGroupMemberId.valueOf(server.getId(), groupId);
+        RatisTimers.watch(id, times);
+        getLifeCycle()
+                .startAndTransition(
+                        () -> {
+                            snapshots.init(raftStorage);
+                            loadSnapshot();
+                        });
+        replica.attach(this);
+    }
+
+    private void loadSnapshot() throws IOException {
+        SnapshotFiles.Loaded loaded = snapshots.load();
+        if (loaded == null) {
+            state = GroupState.empty(group);
+            setLastAppliedTermIndex(TermIndex.INITIAL_VALUE);
+        } else {
+            state = loaded.state();
+            savedSequences = state.size().sequences();
+            setLastAppliedTermIndex(loaded.at());
+            reportedIndex = snapshotIndex.accumulateAndGet(loaded.at().getIndex(), Math::max);
+            startedNanos = System.nanoTime() + STARTING_NANOS;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (id != null) {
+            RatisTimers.forget(id, times);
+        }
+        super.close();
+    }
+
+    /** Ratis is about to fsync the log; a failure here fails the log. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        times.syncing(index);
+        try {
+            SegmentNames.sync(snapshots.logDirectory());
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return super.flush(index);
+    }
+
+    /** Right before Ratis puts a snapshot of the leader into its place. */
+    @Override
+    public void pause() {
+        try {
+            snapshots.forceReceived();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the snapshot cannot be saved", e);
+        }
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        snapshots.forceInstalled();
+        setLastAppliedTermIndex(null);
+        changing.lock();
+        try {
+            // The heap has no room for two states. Readers of sequences wait for the lock; the
+            // catalog is read without it, and is small.
+            if (group != GroupState.CATALOG_GROUP) {
+                state = GroupState.empty(group);
+            }
+            loadSnapshot();
+        } finally {
+            changing.unlock();
+        }
+        getLifeCycle().transition(LifeCycle.State.STARTING);
+        getLifeCycle().transition(LifeCycle.State.RUNNING);
+        LOG.info("group {}: installed snapshot at log index {}", group, reportedIndex);
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return snapshots;
+    }
+
+    /**
+     * Accepts what this node's own proposer hands over, and from elsewhere only what {@link
+     * PeerRequests} lists: the Raft port is no way around the front end.
+     */
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+        PendingBatch batch = replica.pendingBatch(request);
+        TransactionContext context =
+                TransactionContext.newBuilder()
+                        .setStateMachine(this)
+                        .setClientRequest(request)
+                        .setStateMachineContext(batch)
+                        .build();
+        if (batch != null) {
+            batch.begun(context);
+        } else if (!PeerRequests.acceptable(
+                request.getMessage().getContent(),
+                command -> replica.allRead(command).getNow(false))) {
+            context.setException(
+                    new IOException("only nodes of this cluster may write to its log"));
+        }
+        return context;
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = Objects.requireNonNull(transaction.getLogEntry());
+        long from = System.nanoTime();
+        long handedOutBefore = state.handedOut();
+        List<Answer> answers;
+        Batch batch;
+        ByteString data = entry.getStateMachineLogEntry().getLogData();
+        try {
+            batch = BatchCodec.decode(data.asReadOnlyByteBuffer());
+            answers = apply(batch);
+        } catch (CommandFormatException e) {
+            stop(entry, e, "; start this node with the newer version that wrote it");
+            throw e;
+        } catch (RuntimeException e) {
+            LOG.error("group {}: an error in Nextval", group, e);
+            stop(entry, e, "");
+            throw e;
+        }
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        replica.applied(batch, state);
+        unsavedLength += data.size() / LOG_BYTES_FOR_AN_ENTRY;
+        if (unsaved(entry.getIndex()) >= saveAfterEntries
+                && System.nanoTime() - startedNanos >= 0) {
+            saveIfPossible(false);
+        }
+        if (transaction.getStateMachineContext() instanceof PendingBatch pending) {
+            replica.meters().handedOut(state.handedOut() - handedOutBefore);
+            passed(entry.getIndex(), pending.times(), from);
+            pending.applied(answers);
+            List<SequenceInfo> nearEnds = state.nearEnds();
+            if (!nearEnds.isEmpty()) {
+                exhaustionWarnings.tell(nearEnds);
+            }
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        }
+        return CompletableFuture.completedFuture(PeerRequests.reply(batch, answers));
+    }
+
+    /** The work that no snapshot has, up to this entry: see {@link #ENTRIES_UNSAVED_MAX}. */
+    private long unsaved(long index) {
+        int created = state.size().sequences() - savedSequences;
+        return index - snapshotIndex.get() + Math.max(created, unsavedLength);
+    }
+
+    private void passed(long index, EntryTimes entry, long from) {
+        long now = System.nanoTime();
+        long committed = times.committed(index, from);
+        entry.applied(times.onDisk(index, committed), committed, now);
+        replica.meters().commits().add(now - entry.handedOver());
+    }
+
+    private List<Answer> apply(Batch batch) {
+        changing.lock();
+        try {
+            return state.apply(batch);
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** Reads the state as it is, on the caller's thread; nothing is applied meanwhile. */
+    <T> T look(Function<GroupState, T> reader) {
+        changing.lock();
+        try {
+            return reader.apply(state);
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void stop(LogEntryProto at, RuntimeException cause, String wayOut) {
+        fatal.accept(
+                new StartupException(
+                        StartupException.EXIT_FAILURE,
+                        "log entry "
+                                + at.getIndex()
+                                + " of group "
+                                + group
+                                + " cannot be applied ("
+                                + cause.getMessage()
+                                + ")"
+                                + wayOut,
+                        cause));
+    }
+
+    /**
+     * Takes the state on the apply thread and writes it on another. Ratis may purge its log up to
+     * what is returned here, so that is always a snapshot which is on the disk already. When the
+     * log has grown long, Ratis asks again with each entry until it is told of a newer one, so
+     * telling is all that is done then. A snapshot that was ordered is asked for once.
+     */
+    @Override
+    public long takeSnapshot() {
+        long durable = snapshotIndex.get();
+        boolean news = durable > reportedIndex;
+        reportedIndex = durable;
+        boolean asked = ordered.getAndSet(false);
+        if (asked || !news) {
+            saveIfPossible(asked);
+        }
+        return durable;
+    }
+
+    private void saveIfPossible(boolean asked) {
+        TermIndex at = getLastAppliedTermIndex();
+        if (at != null
+                && !configurationUnsaved
+                && (asked || System.nanoTime() - restUntil >= 0)
+                && at.getIndex() > snapshotIndex.get()
+                && System.nanoTime() - saveNotBefore >= 0
+                && saving.compareAndSet(false, true)) {
+            long from = System.nanoTime();
+            SnapshotWriter snapshot;
+            changing.lock();
+            try {
+                snapshot = state.beginSnapshot();
+            } finally {
+                changing.unlock();
+            }
+            long pause = System.nanoTime() - from;
+            int sequences = state.size().sequences();
+            unsavedLength = 0;
+            saver.execute(() -> save(snapshot, at, sequences, from, pause));
+        }
+    }
+
+    /** The next request saves the state even if there is an earlier snapshot to tell of. */
+    void orderSnapshot() {
+        ordered.set(true);
+    }
+
+    /** Whether a snapshot is being written. */
+    boolean saving() {
+        return saving.get();
+    }
+
+    private void save(SnapshotWriter snapshot, TermIndex at, int sequences, long from, long pause) {
+        try {
+            long bytes = snapshots.write(snapshot, at);
+            saveAfterEntries = Math.max(ENTRIES_UNSAVED_MAX, bytes / STATE_BYTES_FOR_AN_ENTRY);
+            savedSequences = sequences;
+            snapshotIndex.accumulateAndGet(at.getIndex(), Math::max);
+            replica.meters().saved(bytes, pause, System.nanoTime() - from);
+            restUntil = System.nanoTime() + TIMES_BETWEEN_SAVES * (System.nanoTime() - from);
+            snapshots.cleanupOldSnapshots(KEPT);
+            LOG.info("group {}: saved snapshot at log index {}", group, at.getIndex());
+        } catch (IOException e) {
+            saveNotBefore = System.nanoTime() + SAVE_AGAIN_NANOS;
+            LOG.error(
+                    "group {}: no snapshot can be saved ({}), so its log grows; free or repair the"
+                            + " disk",
+                    group,
+                    e.toString());
+        } finally {
+            saving.set(false);
+        }
+    }
+
+    /**
+     * Answers what a peer may ask of this node's own state. It is answered only when everything in
+     * the log was applied, because the peer relies on a "no".
+     */
+    @Override
+    public CompletableFuture<Message> query(Message request) {
+        Message known = PeerRequests.answer(request);
+        if (known != null) {
+            return CompletableFuture.completedFuture(known);
+        }
+        return CompletableFuture.completedFuture(
+                replica.unapplied() ? PeerRequests.unsure() : PeerRequests.answer(request, state));
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId in, RaftPeerId leader) {
+        replica.meters().leaderChanged();
+        if (!leader.equals(in.getPeerId())) {
+            replica.ledByOther();
+        }
+    }
+
+    /** On the apply thread, right after Ratis has tried to write the configuration to its file. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        try {
+            if (!ReceivedConfiguration.isSaved(snapshots.logDirectory(), index)) {
+                throw new IOException("the file of its members was not saved");
+            }
+        } catch (IOException e) {
+            configurationUnsaved = true;
+            notifyLogFailed(e, null);
+        }
+    }
+
+    @Override
+    public void notifyLeaderReady() {
+        replica.lead(state.logTimeMillis());
+    }
+
+    @Override
+    public void notifyNotLeader(Collection<TransactionContext> pendingEntries) {
+        replica.follow();
+    }
+
+    @Override
+    public void notifySnapshotInstalled(
+            InstallSnapshotResult result, long installedIndex, RaftPeer peer) {
+        LOG.debug("group {}: snapshot installation at {}: {}", group, peer, result);
+    }
+
+    /** Before anybody is told that the entry was not written. */
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
+        PeerRpcType.logFailed(getServer().join(), getGroupId());
+        fatal.accept(
+                new StartupException(
+                        StartupException.EXIT_DATA,
+                        "the log of group "
+                                + group
+                                + " cannot be written ("
+                                + RaftNode.rootMessage(cause)
+                                + "); free or repair the disk, then start this node again",
+                        cause));
+    }
+}

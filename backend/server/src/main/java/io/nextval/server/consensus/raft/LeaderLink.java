@@ -1,0 +1,188 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.state.Answer;
+import io.nextval.server.threads.DaemonThreads;
+
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The way to a group's leader from a node that does not lead it, for the few commands that {@link
+ * PeerRequests} lets through, and to all members for a question. The client is opened at the first
+ * use and kept until the members change. Any thread; the sending itself blocks, on threads of its
+ * own.
+ */
+final class LeaderLink implements AutoCloseable {
+    private static final int SENDERS = 2;
+    private static final int WAITING_MAX = 64;
+
+    /** A client and the addresses by which it knows the members. */
+    private record Opened(PeerClient client, Map<RaftPeerId, String> addresses) {}
+
+    private interface Call<T> {
+        T by(PeerClient client) throws IOException;
+    }
+
+    private final int group;
+    private final Function<Collection<RaftPeer>, PeerClient> opener;
+    private final ThreadPoolExecutor senders;
+    private final PeerCapabilities peerCapabilities;
+
+    /** Held for writing by who takes the client away from those that use it. */
+    private final ReadWriteLock use = new ReentrantReadWriteLock();
+
+    private volatile @Nullable Opened opened;
+    private boolean closed;
+
+    LeaderLink(
+            int group,
+            PeerCapabilities peerCapabilities,
+            Function<Collection<RaftPeer>, PeerClient> opener) {
+        this.group = group;
+        this.peerCapabilities = peerCapabilities;
+        this.opener = opener;
+        this.senders =
+                new ThreadPoolExecutor(
+                        SENDERS,
+                        SENDERS,
+                        10,
+                        TimeUnit.SECONDS,
+                        new ArrayBlockingQueue<>(WAITING_MAX),
+                        DaemonThreads.named("group-" + group + "-link"));
+        senders.allowCoreThreadTimeOut(true);
+    }
+
+    /** Has the command applied; fails if no leader was found, in which case it still may be. */
+    CompletableFuture<Answer> send(Command command, Collection<RaftPeer> peers) {
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        try {
+            senders.execute(() -> deliver(command, peers, answer));
+        } catch (RejectedExecutionException e) {
+            answer.completeExceptionally(
+                    new GroupUnavailableException(group, "has too many requests waiting"));
+        }
+        return answer;
+    }
+
+    /**
+     * Whether all members read these commands. Asks those that are not known to; without an answer
+     * it is a no.
+     *
+     * @param self the member that asks, and reads them
+     */
+    CompletableFuture<Boolean> allRead(
+            FeatureGate kind, Collection<RaftPeer> peers, RaftPeerId self) {
+        Set<RaftPeerId> others =
+                peers.stream()
+                        .map(RaftPeer::getId)
+                        .filter(id -> !id.equals(self))
+                        .collect(Collectors.toUnmodifiableSet());
+        return others.isEmpty()
+                ? CompletableFuture.completedFuture(true)
+                : peerCapabilities.all(kind, others, () -> ask(kind, peers, others));
+    }
+
+    private CompletableFuture<Boolean> ask(
+            FeatureGate kind, Collection<RaftPeer> peers, Collection<RaftPeerId> members) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return call(peers, client -> allRead(kind, members, client));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                senders);
+    }
+
+    private static boolean allRead(
+            FeatureGate kind, Collection<RaftPeerId> members, PeerClient client)
+            throws IOException {
+        for (RaftPeerId member : members) {
+            if (!client.reads(kind, member)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void deliver(
+            Command command, Collection<RaftPeer> peers, CompletableFuture<Answer> answer) {
+        try {
+            answer.complete(call(peers, client -> client.order(command)));
+        } catch (IOException | RuntimeException e) {
+            answer.completeExceptionally(
+                    new GroupUnavailableException(
+                            group, "has no leader that answers: " + e.getMessage()));
+        }
+    }
+
+    private <T> T call(Collection<RaftPeer> peers, Call<T> call) throws IOException {
+        Map<RaftPeerId, String> addresses =
+                peers.stream().collect(Collectors.toMap(RaftPeer::getId, RaftPeer::getAddress));
+        while (true) {
+            use.readLock().lock();
+            try {
+                Opened now = opened;
+                if (now != null && now.addresses().equals(addresses)) {
+                    return call.by(now.client());
+                }
+            } finally {
+                use.readLock().unlock();
+            }
+            use.writeLock().lock();
+            try {
+                open(peers, addresses);
+            } finally {
+                use.writeLock().unlock();
+            }
+        }
+    }
+
+    /** Opens a client for these members in the place of the one there was. */
+    private synchronized void open(Collection<RaftPeer> peers, Map<RaftPeerId, String> addresses)
+            throws IOException {
+        if (closed) {
+            throw new IOException("this node is closing");
+        }
+        Opened before = opened;
+        if (before != null && before.addresses().equals(addresses)) {
+            return;
+        }
+        opened = new Opened(opener.apply(peers), addresses);
+        if (before != null) {
+            before.client().close();
+        }
+    }
+
+    /** Does not wait for those that use the client: their calls fail. */
+    @Override
+    public void close() {
+        senders.shutdownNow();
+        Opened last;
+        synchronized (this) {
+            closed = true;
+            last = opened;
+        }
+        if (last != null) {
+            last.client().close();
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.consensus.transport.PeerClientRpc;
+import io.nextval.server.consensus.transport.PeerList;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.state.Answer;
+
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.client.RaftClientConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.util.TimeDuration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A client of the peers' Raft ports: of the catalog while a node starts, or of any group for as
+ * long as the node runs. All calls block for a few seconds at most.
+ */
+public final class PeerClient implements AutoCloseable {
+    /** Even a peer that has committed nothing yet shall answer. */
+    private static final long ANY_INDEX = -1;
+
+    private static final TimeDuration REQUEST_TIMEOUT =
+            TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS);
+
+    private final RaftClient client;
+
+    PeerClient(RaftGroupId group, List<RaftPeer> peers, ServerTls tls) {
+        this(group, peers, tls, RaftSettings.client());
+    }
+
+    /**
+     * A client of nodes whose cluster is not known yet, for {@link #question} alone.
+     *
+     * @param nodes where they are, by any names
+     */
+    public static PeerClient asking(Map<String, HostPort> nodes, ServerTls tls) {
+        List<RaftPeer> peers = new ArrayList<>();
+        nodes.forEach((name, address) -> peers.add(RaftNode.peer(name, address)));
+        return new PeerClient(RaftGroupId.randomId(), peers, tls);
+    }
+
+    /** A client that is quick to try another peer, for {@link #order}. */
+    static PeerClient ordering(RaftGroupId group, Collection<RaftPeer> peers, ServerTls tls) {
+        RaftProperties properties = RaftSettings.client();
+        RaftClientConfigKeys.Rpc.setRequestTimeout(properties, REQUEST_TIMEOUT);
+        return new PeerClient(group, peers, tls, properties);
+    }
+
+    private PeerClient(
+            RaftGroupId group,
+            Collection<RaftPeer> peers,
+            ServerTls tls,
+            RaftProperties properties) {
+        this.client =
+                RaftClient.newBuilder()
+                        .setRaftGroup(RaftGroup.valueOf(group, peers))
+                        .setProperties(properties)
+                        .setParameters(PeerRpcType.parameters(tls))
+                        .setRetryPolicy(
+                                RetryPolicies.retryUpToMaximumCountWithFixedSleep(
+                                        2, TimeDuration.valueOf(200, TimeUnit.MILLISECONDS)))
+                        .build();
+    }
+
+    /**
+     * Asks one peer which peers it was given.
+     *
+     * @throws IOException if the peer does not answer
+     */
+    public PeerList peerList(String peer) throws IOException {
+        return ((PeerClientRpc) client.getClientRpc()).peerList(RaftPeerId.valueOf(peer));
+    }
+
+    /**
+     * Asks one peer a question, whatever cluster it is of.
+     *
+     * @throws IOException if the peer does not answer, or does not know such questions
+     */
+    public String question(String peer, String question) throws IOException {
+        return ((PeerClientRpc) client.getClientRpc()).question(RaftPeerId.valueOf(peer), question);
+    }
+
+    /**
+     * Asks one peer a question that only an older version does not know; its answer is empty then.
+     * It hangs up on the question, and answers what it knows.
+     *
+     * @throws IOException if the peer does not answer
+     */
+    public String questionOrNothing(String peer, String question) throws IOException {
+        try {
+            return question(peer, question);
+        } catch (IOException e) {
+            var unused = peerList(peer); // it is up, and may just have been started
+        }
+        try {
+            return question(peer, question);
+        } catch (IOException e) {
+            var unused = peerList(peer);
+            return "";
+        }
+    }
+
+    /**
+     * Asks one peer a question without waiting: the answer; empty if the peer is up and does not
+     * understand. The future fails if there is no answer in time, and completes on a thread that
+     * must not be blocked.
+     */
+    public CompletableFuture<String> questioned(String peer, String question, long millisMax) {
+        return ((PeerClientRpc) client.getClientRpc())
+                .questioned(RaftPeerId.valueOf(peer), question, millisMax);
+    }
+
+    /**
+     * Tells the catalog something that {@link PeerRequests} lists, wherever its leader is. Returns
+     * what is wrong with it, empty if it was taken.
+     *
+     * @throws IOException if no leader could be reached; try again
+     */
+    public String tell(Command command) throws IOException {
+        RaftClientReply reply;
+        try {
+            reply = client.io().send(PeerRequests.order(command));
+        } catch (RuntimeException e) {
+            throw new IOException("the catalog does not answer: " + e.getMessage(), e);
+        }
+        if (!reply.isSuccess()) {
+            throw new IOException(String.valueOf(reply.getException()));
+        }
+        return PeerRequests.refusal(reply.getMessage());
+    }
+
+    /**
+     * Has a command applied by the group, wherever its leader is.
+     *
+     * @throws IOException if no leader could be reached, or if it is not known what became of it
+     */
+    Answer order(Command command) throws IOException {
+        RaftClientReply reply = client.io().send(PeerRequests.order(command));
+        if (!reply.isSuccess()) {
+            throw new IOException(String.valueOf(reply.getException()));
+        }
+        return PeerRequests.answerTo(command, reply.getMessage());
+    }
+
+    /**
+     * Whether a member reads these commands; older versions do not.
+     *
+     * @throws IOException if the member does not answer
+     */
+    boolean reads(FeatureGate kind, RaftPeerId member) throws IOException {
+        RaftClientReply reply =
+                client.io().sendStaleRead(PeerRequests.reads(kind), ANY_INDEX, member);
+        return reply.isSuccess() && PeerRequests.isYes(reply.getMessage());
+    }
+
+    @Override
+    public void close() {
+        try {
+            client.close();
+        } catch (IOException e) {
+            throw new IllegalStateException("closing a client failed", e);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.StepAnswers;
+import io.nextval.sql.SqlState;
+
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The little that nodes say to one another over the Raft port beside the log itself: "record me in
+ * the catalog", "let me in", "I start", "put this barrier or this step of a task into the log"
+ * (writes), and "what do you know of me?" and "do you read this kind of command?" (reads of the
+ * peer alone).
+ */
+public final class PeerRequests {
+    private static final String KNOWN = "known ";
+    private static final String UNSURE = "unsure";
+    private static final String OK = "ok";
+
+    private static final String YES = "yes";
+
+    private PeerRequests() {}
+
+    /** Asks a group to apply a barrier or a step of a task; send it as a write. */
+    static Message order(Command command) {
+        return message(BatchCodec.encode(new Batch(0, List.of(command))));
+    }
+
+    /**
+     * The answer to {@link #order}.
+     *
+     * @throws CommandFormatException if it is none
+     */
+    static Answer answerTo(Command command, Message reply) {
+        if (isStep(command)) {
+            return StepAnswers.decode(reply.getContent().toByteArray());
+        }
+        String refusal = refusal(reply);
+        return refusal.isEmpty()
+                ? new Answer.Done(List.of())
+                : new Answer.Rejected(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, refusal, "", "");
+    }
+
+    private static boolean isStep(Command command) {
+        return command instanceof Command.PrepareTask
+                || command instanceof Command.FinishTask
+                || command instanceof Command.CreateStep;
+    }
+
+    /** Asks a peer which disk it knows the node {@code id} by; send it as a stale read. */
+    public static Message whoIs(String id) {
+        return Message.valueOf(id);
+    }
+
+    /** Asks a peer whether it reads these commands; send it as a stale read. */
+    static Message reads(FeatureGate kind) {
+        return Message.valueOf(kind.question());
+    }
+
+    static boolean isYes(Message answer) {
+        return answer.getContent().toStringUtf8().equals(YES);
+    }
+
+    /** The answer of a peer that has entries it does not know to be committed. */
+    static Message unsure() {
+        return Message.valueOf(UNSURE);
+    }
+
+    /** True if the peer could not tell yet. */
+    public static boolean isUnsure(Message answer) {
+        return answer.getContent().toStringUtf8().equals(UNSURE);
+    }
+
+    /** The incarnation in a peer's answer to {@link #whoIs}, empty if it knows none. */
+    public static String incarnation(Message answer) {
+        String text = answer.getContent().toStringUtf8();
+        return text.startsWith(KNOWN) ? text.substring(KNOWN.length()) : "";
+    }
+
+    /**
+     * What is wrong with a {@link Command.RecordNode} according to the answer, empty if nothing.
+     */
+    public static String refusal(Message answer) {
+        String text = answer.getContent().toStringUtf8();
+        return text.equals(OK) ? "" : text;
+    }
+
+    /**
+     * Whether another node may write this to the log.
+     *
+     * @param allRead whether all members are known to read such commands; after a no the other node
+     *     tries again
+     */
+    static boolean acceptable(ByteString content, Predicate<Command> allRead) {
+        try {
+            for (Command command : BatchCodec.decode(content.asReadOnlyByteBuffer()).commands()) {
+                if (!isOfNodes(command)
+                        || (FeatureGate.of(command) != null && !allRead.test(command))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (RuntimeException e) {
+            return false;
+        }
+    }
+
+    private static boolean isOfNodes(Command command) {
+        return command instanceof Command.RecordNode
+                || command instanceof Command.AdmitNode
+                || command instanceof Command.StartNode
+                || command instanceof Command.Barrier
+                || isStep(command);
+    }
+
+    /** The same in a group all of whose members read everything. */
+    static boolean acceptable(ByteString content) {
+        return acceptable(content, kind -> true);
+    }
+
+    static Message reply(Batch batch, List<Answer> answers) {
+        if (answers.size() == 1 && isStep(batch.commands().get(0))) {
+            return message(StepAnswers.encode(answers.get(0)));
+        }
+        for (Answer answer : answers) {
+            if (answer instanceof Answer.Rejected rejected) {
+                return Message.valueOf(text(rejected));
+            }
+        }
+        return Message.valueOf(OK);
+    }
+
+    /** All that a refusal says, in one line for who operates the node. */
+    public static String text(Answer.Rejected refusal) {
+        StringBuilder text = new StringBuilder(refusal.message());
+        for (String more : List.of(refusal.detail(), refusal.hint())) {
+            text.append(more.isEmpty() ? "" : text.toString().endsWith(".") ? " " : ". ")
+                    .append(more);
+        }
+        return text.toString();
+    }
+
+    /** The answer that does not depend on what the peer has applied; null if there is none. */
+    static @Nullable Message answer(Message request) {
+        String text = request.getContent().toStringUtf8();
+        for (FeatureGate kind : FeatureGate.values()) {
+            if (kind.question().equals(text)) {
+                return Message.valueOf(YES);
+            }
+        }
+        return null;
+    }
+
+    static Message answer(Message request, GroupState state) {
+        String id = request.getContent().toString(StandardCharsets.UTF_8);
+        for (NodeRecord node : state.nodes()) {
+            if (node.id().equals(id)) {
+                return Message.valueOf(KNOWN + node.incarnation());
+            }
+        }
+        return Message.valueOf("");
+    }
+
+    static Message message(byte[] bytes) {
+        return Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes));
+    }
+}

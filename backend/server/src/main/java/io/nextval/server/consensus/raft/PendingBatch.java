@@ -1,0 +1,80 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.state.Answer;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The requests behind one log entry, on the node that proposed it, until the entry is settled. */
+final class PendingBatch {
+    private final Proposer proposer;
+    private final List<Proposal> proposals;
+    private final AtomicBoolean settled = new AtomicBoolean();
+    private final EntryTimes times = new EntryTimes(System.nanoTime());
+    private volatile @Nullable TransactionContext transaction;
+
+    PendingBatch(Proposer proposer, List<Proposal> proposals) {
+        this.proposer = proposer;
+        this.proposals = proposals;
+    }
+
+    int size() {
+        return proposals.size();
+    }
+
+    EntryTimes times() {
+        return times;
+    }
+
+    /** The entry is on its way into the log as part of this. */
+    void begun(TransactionContext in) {
+        transaction = in;
+    }
+
+    /** The entry's place in the log; -1 if it is not known to have one. */
+    long index() {
+        TransactionContext in = transaction;
+        LogEntryProto entry = in == null ? null : in.getLogEntry();
+        return entry == null ? -1 : entry.getIndex();
+    }
+
+    /** The entry was applied on this node; answers are in the order of the commands. */
+    void applied(List<Answer> answers) {
+        if (settle()) {
+            proposer.settled();
+            for (int i = 0; i < proposals.size(); i++) {
+                Proposal proposal = proposals.get(i);
+                proposal.inEntry(times);
+                proposal.applied(answers.get(i));
+            }
+        }
+    }
+
+    /** The entry did not get into the log. */
+    void refused() {
+        if (settle()) {
+            proposer.settled();
+            proposals.forEach(Proposal::notLeader);
+        }
+    }
+
+    /** The entry may be in the log, and this node will not learn what becomes of it. */
+    void lost() {
+        if (settle()) {
+            proposer.settled();
+            for (Proposal proposal : proposals) {
+                proposal.inEntry(times);
+                proposal.unknown();
+            }
+        }
+    }
+
+    private boolean settle() {
+        return settled.compareAndSet(false, true);
+    }
+}

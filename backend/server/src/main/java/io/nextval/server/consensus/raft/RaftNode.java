@@ -1,0 +1,552 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.threads.DaemonThreads;
+
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ExitUtils;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+
+/**
+ * The Ratis server of this node and its {@link GroupReplica}s, by group number. Opened and closed
+ * by the node; the rest may be called from any thread, but not from an event loop: these are
+ * administrative calls and block.
+ */
+public final class RaftNode implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
+    private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
+    private static final long HEARD_MILLIS = 1_000;
+    private static final long LAG_ENTRIES = 256;
+
+    private final List<GroupReplica> replicas = new CopyOnWriteArrayList<>();
+    private final Map<RaftGroupId, GroupReplica> byId = new ConcurrentHashMap<>();
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+
+    /** Where the nodes are found, by the names of {@link PeerIds}. */
+    private final Map<String, HostPort> addresses;
+
+    private final PeerCapabilities peerCapabilities = new PeerCapabilities();
+    private final ExecutorService saver;
+    private final RaftServer server;
+    private final ServerTls tls;
+    private final Consumer<StartupException> fatal;
+    private final ReentrantLock reopening = new ReentrantLock();
+    private volatile boolean closed;
+
+    /**
+     * Opens the storage in {@code directory}, recovering every group found there, and starts to
+     * talk to the peers.
+     *
+     * @param id this node's, see {@link PeerIds}
+     * @param clusterId part of each group's identity, so that clusters never mix; null for a node
+     *     that belongs to none yet, see {@link #belongTo}
+     * @param groups how many groups there are, the catalog included
+     * @param port where the peers connect; closed by the caller
+     * @param peers where the nodes are found, this one included, by the names of {@link PeerIds}
+     * @param tls between the nodes
+     * @param fatal told why this node must stop
+     * @throws StartupException if the storage cannot be opened
+     */
+    public RaftNode(
+            String id,
+            @Nullable UUID clusterId,
+            int groups,
+            Path directory,
+            PeerPort port,
+            Map<String, HostPort> peers,
+            ServerTls tls,
+            Consumer<StartupException> fatal) {
+        this.tls = tls;
+        this.fatal = fatal;
+        ExitUtils.disableSystemExit();
+        ExitUtils.setTerminateOnUncaughtException(false);
+        this.addresses = new ConcurrentHashMap<>(peers);
+        this.saver = Executors.newSingleThreadExecutor(DaemonThreads.named("snapshot-saver"));
+        if (clusterId != null) {
+            belongTo(clusterId, groups);
+        }
+        this.server = open(id, directory, port);
+    }
+
+    /** Says which cluster this node is of, if that was not known before. */
+    public void belongTo(UUID clusterId, int groups) {
+        for (int g = replicas.size(); g < groups; g++) {
+            GroupReplica replica =
+                    new GroupReplica(g, groupId(clusterId, g), this::peers, peerCapabilities, tls);
+            byId.put(replica.groupId(), replica);
+            replicas.add(replica);
+        }
+    }
+
+    /** Where nodes are found from here on; others stay where they were. */
+    public synchronized void find(Map<String, HostPort> moved) {
+        moved.forEach(
+                (id, address) -> {
+                    if (!address.equals(addresses.put(id, address))) {
+                        PeerRpcType.find(server, peer(id, address));
+                    }
+                });
+    }
+
+    /** Where a node is found at the moment, by its name of {@link PeerIds}; null if unknown. */
+    public @Nullable HostPort address(String id) {
+        return addresses.get(id);
+    }
+
+    /** The nodes and where they are found. */
+    private List<RaftPeer> peers() {
+        return addresses.entrySet().stream().map(e -> peer(e.getKey(), e.getValue())).toList();
+    }
+
+    private RaftServer open(String id, Path directory, PeerPort port) {
+        rewriteUnsyncedTails(directory);
+        RaftServer opened = null;
+        try {
+            for (GroupReplica replica : replicas) {
+                groupDirectory(directory, replica.groupId()).repair();
+            }
+            boolean joined = PeerIds.hasJoined(id);
+            InitialPeers.write(directory, joined ? peers(List.of(id)) : peers(), joined);
+            opened =
+                    RaftServer.newBuilder()
+                            .setServerId(RaftPeerId.valueOf(id))
+                            .setProperties(RaftSettings.server(directory, addresses.size() <= 1))
+                            .setParameters(PeerRpcType.parameters(tls, port))
+                            .setOption(RaftStorage.StartupOption.RECOVER)
+                            .setStateMachineRegistry(this::stateMachine)
+                            .build();
+            for (RaftPeer peer : peers()) { // before the logs tell where they were once
+                PeerRpcType.find(opened, peer);
+            }
+            PeerRpcType.disk(opened).onFailure(fatal);
+            opened.start();
+            for (RaftGroupId known : opened.getGroupIds()) {
+                replica(known).bind(opened.getDivision(known));
+                PeerRpcType.takeEntries(opened, known);
+            }
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            close(opened);
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    "the Raft log in "
+                            + directory
+                            + " cannot be opened: "
+                            + rootMessage(e)
+                            + "; if its disk lost data, this node cannot come back, not even with"
+                            + " a backup: the others go on without it while they are a majority",
+                    e);
+        }
+    }
+
+    private void rewriteUnsyncedTails(Path directory) {
+        try {
+            for (GroupReplica replica : replicas) {
+                UnsyncedTail.rewrite(directory.resolve(replica.groupId().getUuid().toString()));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    "the Raft log in "
+                            + directory
+                            + " cannot be written ("
+                            + rootMessage(e)
+                            + "); free or repair the disk, then start this node again",
+                    e);
+        }
+    }
+
+    /**
+     * The first group that this node once had in {@code directory} and has not any more, or not
+     * whole; -1 if all are there. Asked before a node is opened, which would begin such a group
+     * anew.
+     */
+    public static int lostGroup(Path directory, UUID clusterId, int groups) throws IOException {
+        for (int g = 0; g < groups; g++) {
+            if (!groupDirectory(directory, groupId(clusterId, g)).whole()) {
+                return g;
+            }
+        }
+        return -1;
+    }
+
+    private static GroupDirectory groupDirectory(Path directory, RaftGroupId id)
+            throws IOException {
+        return new GroupDirectory(directory.resolve(id.getUuid().toString()));
+    }
+
+    /**
+     * Identity of a group: the same on all nodes of a cluster, different in every other cluster.
+     */
+    static RaftGroupId groupId(UUID clusterId, int group) {
+        String name = "nextval/" + clusterId + "/" + group;
+        return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static RaftPeer peer(String id, HostPort address) {
+        return RaftPeer.newBuilder().setId(id).setAddress(address.toString()).build();
+    }
+
+    /** The member of a group; null if the number names none. */
+    public @Nullable GroupReplica replica(int group) {
+        return group >= 0 && group < replicas.size() ? replicas.get(group) : null;
+    }
+
+    /** All groups of this node, the catalog first. */
+    public List<GroupReplica> replicas() {
+        return Collections.unmodifiableList(replicas);
+    }
+
+    /** True if the group exists in this node's storage. */
+    public boolean exists(GroupReplica replica) {
+        return replica.division() != null;
+    }
+
+    /** Creates a group in this node's storage, with all nodes as members. */
+    public void create(GroupReplica replica) throws IOException {
+        add(replica, RaftGroup.valueOf(replica.groupId(), peers()), true);
+    }
+
+    /**
+     * Creates a group in this node's storage, in which it is to learn until the group's leader says
+     * more. It never votes before that.
+     */
+    public void createToLearn(GroupReplica replica) throws IOException {
+        RaftPeer self =
+                RaftPeer.newBuilder(server.getPeer()).setStartupRole(RaftPeerRole.LISTENER).build();
+        add(replica, RaftGroup.valueOf(replica.groupId(), self), true);
+    }
+
+    private void add(GroupReplica replica, RaftGroup group, boolean anew) throws IOException {
+        RaftClientReply reply =
+                server.groupManagement(
+                        GroupManagementRequest.newAdd(
+                                clientId, server.getId(), callIds.incrementAndGet(), group, anew));
+        if (!reply.isSuccess()) {
+            throw new IOException("group " + replica.group() + ": " + reply.getException());
+        }
+        replica.bind(server.getDivision(replica.groupId()));
+        PeerRpcType.takeEntries(server, replica.groupId());
+    }
+
+    /**
+     * Closes a group and opens it again, when it is to learn where it voted before: Ratis would go
+     * on as a member, and end the group at the next election. If that fails, the node stops: it
+     * would otherwise run without this replica, unnoticed.
+     */
+    public void reopen(GroupReplica replica) throws InterruptedException {
+        reopening.lock();
+        try {
+            closeAndOpen(replica);
+        } finally {
+            reopening.unlock();
+        }
+    }
+
+    /** The last entry that this node has of a group; waits while a group is being reopened. */
+    public LogEnd logEnd(GroupReplica replica) {
+        reopening.lock();
+        try {
+            return LogEnd.own(replica);
+        } finally {
+            reopening.unlock();
+        }
+    }
+
+    private void closeAndOpen(GroupReplica replica) throws InterruptedException {
+        RaftServer.Division before = replica.division();
+        if (before == null) {
+            return;
+        }
+        PeerRpcType.refuseEntries(server, replica.groupId());
+        replica.unbind();
+        try {
+            remove(replica);
+            // The close begins a snapshot, whose files the next opening would delete or misread.
+            saver().submit(() -> {}).get();
+            add(replica, groupOf(before), false);
+        } catch (IOException | ExecutionException | RuntimeException e) {
+            if (!closed && !Thread.currentThread().isInterrupted()) {
+                fatal.accept(
+                        new StartupException(
+                                StartupException.EXIT_DATA,
+                                "group %d cannot be opened again as a learner (%s); check the disk, then start this node again"
+                                        .formatted(replica.group(), rootMessage(e)),
+                                e));
+            }
+        }
+    }
+
+    /** Ratis' own answer has a peer twice while its role changes, which Ratis then refuses. */
+    private static RaftGroup groupOf(RaftServer.Division division) {
+        Map<RaftPeerId, RaftPeer> peers = new LinkedHashMap<>();
+        for (RaftPeerRole role : List.of(RaftPeerRole.LISTENER, RaftPeerRole.FOLLOWER)) {
+            division.getRaftConf()
+                    .getAllPeers(role)
+                    .forEach(peer -> peers.putIfAbsent(peer.getId(), peer));
+        }
+        return RaftGroup.valueOf(division.getMemberId().getGroupId(), peers.values());
+    }
+
+    private void remove(GroupReplica replica) throws IOException {
+        RaftClientReply reply =
+                server.groupManagement(
+                        GroupManagementRequest.newRemove(
+                                clientId,
+                                server.getId(),
+                                callIds.incrementAndGet(),
+                                replica.groupId(),
+                                false,
+                                false));
+        if (!reply.isSuccess()) {
+            throw new IOException("group " + replica.group() + ": " + reply.getException());
+        }
+    }
+
+    /**
+     * Changes who is in a group that this node leads, if it is as {@code before} still. Blocks
+     * until a majority has it, or it is known to fail.
+     *
+     * @param after by the names of {@link PeerIds}; at most one member more or less, or another
+     * @throws IOException if it was not done, or if that is not known
+     */
+    public void change(GroupReplica replica, GroupPeers before, GroupPeers after)
+            throws IOException {
+        RaftClientReply reply =
+                server.setConfiguration(
+                        new SetConfigurationRequest(
+                                clientId,
+                                server.getId(),
+                                replica.groupId(),
+                                callIds.incrementAndGet(),
+                                SetConfigurationRequest.Arguments.newBuilder()
+                                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                                        .setServersInCurrentConf(peers(before.voters()))
+                                        .setListenersInCurrentConf(peers(before.learners()))
+                                        .setServersInNewConf(peers(after.voters()))
+                                        .setListenersInNewConf(peers(after.learners()))
+                                        .build()));
+        if (!reply.isSuccess()) {
+            throw new IOException("group " + replica.group() + ": " + reply.getException());
+        }
+    }
+
+    private List<RaftPeer> peers(List<String> ids) {
+        List<RaftPeer> found = new ArrayList<>();
+        for (String id : ids) {
+            HostPort address = addresses.get(id);
+            found.add(
+                    address == null ? RaftPeer.newBuilder().setId(id).build() : peer(id, address));
+        }
+        return found;
+    }
+
+    /** Whether this node's disk has left an fsync unanswered for too long. Never blocks. */
+    public boolean diskOverdue() {
+        return PeerRpcType.disk(server).overdue();
+    }
+
+    /**
+     * Writes an entry to each idle group that this node leads, if its disk is overdue. The answers
+     * of the followers show whether they can take over. Never blocks.
+     */
+    public void testFollowersIfOverdue() {
+        if (diskOverdue()) {
+            replicas.stream().filter(m -> m.leading() && !m.unapplied()).forEach(DiskCheck::write);
+        }
+    }
+
+    /**
+     * Offers the leadership of a group to another member, if its disk works; returns whether it
+     * took it.
+     */
+    public boolean transfer(GroupReplica replica, String target) {
+        String peer =
+                replica.peers().voters().stream()
+                        .filter(id -> PeerIds.node(id).equals(target))
+                        .findFirst()
+                        .orElse("");
+        if (peer.isEmpty() || !DiskCheck.passes(replica, target)) {
+            return false;
+        }
+        replica.handingOver(true);
+        try {
+            RaftClientReply reply =
+                    server.transferLeadership(
+                            new TransferLeadershipRequest(
+                                    clientId,
+                                    server.getId(),
+                                    replica.groupId(),
+                                    callIds.incrementAndGet(),
+                                    RaftPeerId.valueOf(peer),
+                                    TRANSFER_TIMEOUT_MILLIS));
+            return reply.isSuccess();
+        } catch (IOException e) {
+            LOG.info(
+                    "group {}: {} did not take the lead: {}",
+                    replica.group(),
+                    target,
+                    e.toString());
+            return false;
+        } finally {
+            replica.handingOver(false);
+        }
+    }
+
+    /** True if {@code target} follows this node in the group closely. */
+    public boolean caughtUp(GroupReplica replica, String target) {
+        RaftServer.Division d = replica.division();
+        if (d == null || !d.getInfo().isLeaderReady()) {
+            return false;
+        }
+        boolean heard =
+                d.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+                        .anyMatch(
+                                f ->
+                                        isNode(f.getId().getId(), target)
+                                                && f.getLastRpcElapsedTimeMs() < HEARD_MILLIS);
+        long committed = d.getRaftLog().getLastCommittedIndex();
+        return heard
+                && d.getCommitInfos().stream()
+                        .anyMatch(
+                                c ->
+                                        isNode(c.getServer().getId(), target)
+                                                && c.getCommitIndex() >= committed - LAG_ENTRIES);
+    }
+
+    private static boolean isNode(ByteString peer, String node) {
+        return PeerIds.node(peer.toStringUtf8()).equals(node);
+    }
+
+    /** Asks a group to save its state now, so that its log can be purged though it grows slowly. */
+    public void snapshot(GroupReplica replica) {
+        GroupStateMachine machine = replica.machine();
+        if (machine != null) {
+            machine.orderSnapshot();
+        }
+        try {
+            server.snapshotManagement(
+                    SnapshotManagementRequest.newCreate(
+                            clientId,
+                            server.getId(),
+                            replica.groupId(),
+                            callIds.incrementAndGet(),
+                            TRANSFER_TIMEOUT_MILLIS));
+        } catch (IOException e) {
+            // It takes longer, or comes later; one that fails is an error of the state machine.
+            LOG.info("group {}: no snapshot was taken yet: {}", replica.group(), e.toString());
+        }
+    }
+
+    /** The one thread that writes the snapshots of all groups. */
+    ExecutorService saver() {
+        return saver;
+    }
+
+    /** Number of a group that Ratis gave up, or -1 if all are well. */
+    public int failedGroup() {
+        for (GroupReplica m : replicas()) {
+            if (!m.healthy()) {
+                return m.group();
+            }
+        }
+        return -1;
+    }
+
+    /** Talks to the Raft port of the peers, for what {@link PeerRequests} lists. */
+    public PeerClient peerClient() {
+        return new PeerClient(
+                replicas.isEmpty() ? RaftGroupId.randomId() : replicas.get(0).groupId(),
+                peers(),
+                tls);
+    }
+
+    private GroupStateMachine stateMachine(RaftGroupId id) {
+        GroupReplica replica = replica(id);
+        return new GroupStateMachine(replica.group(), replica, saver, fatal);
+    }
+
+    private GroupReplica replica(RaftGroupId id) {
+        GroupReplica replica = byId.get(id);
+        if (replica == null) {
+            throw new IllegalStateException(
+                    "the directory of group " + id + " is of another cluster");
+        }
+        return replica;
+    }
+
+    static String rootMessage(Throwable e) {
+        Throwable root = e;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        String message = root.getMessage();
+        return message == null ? root.getClass().getSimpleName() : message;
+    }
+
+    @Override
+    public void close() {
+        close(server);
+    }
+
+    private void close(@Nullable RaftServer opened) {
+        closed = true;
+        replicas.forEach(GroupReplica::close);
+        try {
+            if (opened != null) {
+                PeerRpcType.refuseEntries(opened);
+                opened.close();
+            }
+        } catch (IOException e) {
+            LOG.warn("the Raft server did not close cleanly", e);
+        }
+        saver.shutdown();
+        try {
+            if (!saver.awaitTermination(10, TimeUnit.SECONDS)) {
+                LOG.warn("a snapshot was still being written; the one before it stays in force");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.consensus.replication.SpareVote;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.snapshot.SnapshotWriter;
+
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.FileUtils;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/**
+ * The snapshot files of one group. A snapshot counts once its file, its checksum file and their
+ * directory are on the disk; only then may the log before it go.
+ *
+ * <p>The checksum is there before the snapshot: if the process is killed between the two, Ratis
+ * removes a checksum without a snapshot, while a snapshot without a checksum could be a damaged
+ * directory, and the node would refuse to start.
+ */
+final class SnapshotFiles extends SimpleStateMachineStorage {
+    /** Larger snapshots never come into the heap as a whole. */
+    private static final long READ_BYTES_MAX = 16 << 20;
+
+    private final ReentrantLock changing = new ReentrantLock();
+    private @Nullable Path installed;
+    private @Nullable Path received;
+    private @Nullable Path log;
+
+    /** Whether a snapshot was loaded or written. */
+    private volatile boolean known;
+
+    @Override
+    public void init(RaftStorage storage) throws IOException {
+        installed = storage.getStorageDir().getStateMachineDir().toPath();
+        received = storage.getStorageDir().getTmpDir().toPath();
+        log = storage.getStorageDir().getCurrentDir().toPath();
+        Path group = storage.getStorageDir().getRoot().toPath();
+        Files.createDirectories(installed);
+        SpareVote.renew(log);
+        // Ratis creates a group without any fsync of a directory, and a killed process may have
+        // left names in the page cache only. The group acknowledges nothing before this point.
+        Fsync.of(log);
+        Fsync.of(group);
+        Fsync.parentOf(group);
+        Fsync.parentOf(Objects.requireNonNull(group.toAbsolutePath().getParent()));
+        removeLeftovers(
+                group, "sm.tmp*"); // GroupDirectory has moved the newest snapshot to its place
+        removeLeftovers(installed, "*.tmp");
+        if (Files.exists(received)) {
+            removeLeftovers(received, "snapshot-*");
+        }
+        super.init(storage);
+    }
+
+    /** The directory of the group's log, term, vote and configuration. */
+    Path logDirectory() {
+        return Objects.requireNonNull(log, "not opened");
+    }
+
+    /** What a transfer that was broken off, or a process that was killed, has begun and left. */
+    private static void removeLeftovers(Path directory, String names) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
+            for (Path file : files) {
+                FileUtils.deleteFully(file);
+            }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+    }
+
+    /**
+     * Writes the snapshot of the state after {@code at}; durable when this returns.
+     *
+     * @return how many bytes it has
+     */
+    long write(SnapshotWriter snapshot, TermIndex at) throws IOException {
+        File file = getSnapshotFile(at.getTerm(), at.getIndex());
+        Path temporary = Path.of(file.getPath() + ".tmp");
+        MessageDigest md5 = MD5FileUtil.newMD5();
+        long bytes;
+        try (FileChannel out =
+                FileChannel.open(
+                        temporary,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE)) {
+            OutputStream digested = new DigestOutputStream(Channels.newOutputStream(out), md5);
+            bytes = snapshot.writeTo((piece, length) -> digested.write(piece, 0, length));
+            out.force(true);
+        }
+        MD5Hash digest = MD5Hash.newInstance(md5.digest());
+        Fsync.of(logDirectory()); // raft-meta.conf replaces the configuration entries up to here
+        changing.lock();
+        try {
+            MD5FileUtil.saveMD5File(file, digest);
+            Fsync.parentOf(file.toPath());
+            Files.move(temporary, file.toPath(), StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            changing.unlock();
+        }
+        Fsync.parentOf(file.toPath());
+        remember(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), at));
+        return bytes;
+    }
+
+    private void remember(SingleFileSnapshotInfo snapshot) {
+        updateLatestSnapshot(snapshot);
+        known = true;
+    }
+
+    /**
+     * The newest that was loaded or written; null before the first. Ratis would search the
+     * directory until then, for each request of a leader, and fail if the first one is written
+     * meanwhile.
+     */
+    @Override
+    public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
+        return known ? super.getLatestSnapshot() : null;
+    }
+
+    /**
+     * Called by Ratis on the apply thread too, which must not wait: while a checksum is there whose
+     * snapshot is still to come, nothing is removed until the next call.
+     */
+    @Override
+    public void cleanupOldSnapshots(SnapshotRetentionPolicy kept) throws IOException {
+        if (changing.tryLock()) {
+            try {
+                super.cleanupOldSnapshots(kept);
+            } finally {
+                changing.unlock();
+            }
+        }
+    }
+
+    /** A state as of a log position. */
+    record Loaded(GroupState state, TermIndex at) {}
+
+    /**
+     * The newest snapshot in a directory, of those with a checksum if there are any; null if there
+     * is none. Ratis' own search takes a directory that it cannot read for an empty one.
+     */
+    static @Nullable SingleFileSnapshotInfo newest(Path directory) throws IOException {
+        SingleFileSnapshotInfo newest = null;
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path path : files) {
+                File file = path.toFile();
+                if (SNAPSHOT_REGEX.matcher(file.getName()).matches()) {
+                    MD5Hash digest = MD5FileUtil.readStoredMd5ForFile(file);
+                    SingleFileSnapshotInfo found =
+                            new SingleFileSnapshotInfo(
+                                    new FileInfo(path, digest), getTermIndexFromSnapshotFile(file));
+                    newest = newest == null || isBetter(found, newest) ? found : newest;
+                }
+            }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+        return newest;
+    }
+
+    /**
+     * The newest snapshot in a directory that Ratis was filling or deleting; null unless it matches
+     * its checksum.
+     */
+    static @Nullable SingleFileSnapshotInfo newestIfIntact(Path directory) throws IOException {
+        SingleFileSnapshotInfo newest = newest(directory);
+        return newest != null
+                        && digest(contents(newest.getFile().getPath()))
+                                .equals(newest.getFile().getFileDigest())
+                ? newest
+                : null;
+    }
+
+    private static boolean isBetter(SingleFileSnapshotInfo a, SingleFileSnapshotInfo b) {
+        boolean checked = a.getFile().getFileDigest() != null;
+        return checked == (b.getFile().getFileDigest() != null)
+                ? a.getIndex() > b.getIndex()
+                : checked;
+    }
+
+    /**
+     * Reads the newest snapshot on the disk; null if there is none yet.
+     *
+     * @throws IOException if it cannot be read or does not match its checksum
+     */
+    @Nullable Loaded load() throws IOException {
+        SingleFileSnapshotInfo info = newest(Objects.requireNonNull(installed, "not opened"));
+        if (info == null) {
+            return null;
+        }
+        remember(info);
+        return read(info);
+    }
+
+    /**
+     * Reads a snapshot.
+     *
+     * @throws IOException if it cannot be read or does not match its checksum
+     */
+    static Loaded read(SingleFileSnapshotInfo info) throws IOException {
+        File file = info.getFile().getPath().toFile();
+        MD5Hash digest = info.getFile().getFileDigest();
+        if (digest == null) {
+            throw new IOException("the snapshot " + file + " has no checksum file beside it");
+        }
+        ByteBuffer snapshot = contents(file.toPath());
+        MD5Hash found = digest(snapshot.duplicate());
+        if (!found.equals(digest)) {
+            throw new IOException(
+                    "the snapshot "
+                            + file
+                            + " is damaged: its MD5 checksum is "
+                            + found
+                            + ", but the file beside it says "
+                            + digest);
+        }
+        return new Loaded(GroupState.restore(snapshot), info.getTermIndex());
+    }
+
+    /** A large file is looked at where it is: the state that comes of it needs the memory. */
+    private static ByteBuffer contents(Path file) throws IOException {
+        if (Files.size(file) <= READ_BYTES_MAX) {
+            return ByteBuffer.wrap(Files.readAllBytes(file));
+        }
+        try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
+            return in.map(FileChannel.MapMode.READ_ONLY, 0, in.size());
+        }
+    }
+
+    /**
+     * Makes what Ratis received from the leader durable; to be called before Ratis moves it to its
+     * place, for then it removes the log that the snapshot replaces.
+     */
+    void forceReceived() throws IOException {
+        Path directory = Objects.requireNonNull(received, "not opened");
+        if (Files.exists(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.toList()) {
+                    Fsync.of(file);
+                }
+            }
+            Fsync.parentOf(directory);
+        }
+    }
+
+    /** Makes it durable that the received snapshot is in its place. */
+    void forceInstalled() throws IOException {
+        Fsync.parentOf(Objects.requireNonNull(installed, "not opened"));
+    }
+
+    private static MD5Hash digest(ByteBuffer snapshot) {
+        MessageDigest md5 = MD5FileUtil.newMD5();
+        md5.update(snapshot);
+        return MD5Hash.newInstance(md5.digest());
+    }
+}

@@ -1,0 +1,127 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.BatchCodec;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.state.GroupState;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.SizeInBytes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * A group in the storage of a node that does not run. What is there is only read; a new group
+ * begins with a state that is given. The caller's thread.
+ */
+public final class StoredGroup {
+    /** Where the log of a new group begins: behind the state that it was given. */
+    private static final TermIndex BEGIN = TermIndex.valueOf(1, 1);
+
+    private final int group;
+    private final Path storage;
+    private final Path directory;
+
+    /**
+     * @param storage where Ratis keeps the groups of a node
+     * @param clusterId the cluster that the group is part of
+     */
+    public StoredGroup(Path storage, UUID clusterId, int group) {
+        this.group = group;
+        this.storage = storage;
+        this.directory = storage.resolve(RaftNode.groupId(clusterId, group).getUuid().toString());
+    }
+
+    /**
+     * Reads what the group's log says: the state of the newest snapshot, then each entry behind it,
+     * whether it was committed or not.
+     *
+     * @return the last entry, committed or not
+     * @throws IOException if a file cannot be read, is damaged, or is missing
+     */
+    public LogEnd read(Consumer<GroupState> snapshot, Consumer<Batch> entries) throws IOException {
+        GroupDirectory stored = new GroupDirectory(directory);
+        if (!stored.whole()) {
+            throw new IOException("group " + group + " has lost its log, or a part of it");
+        }
+        SingleFileSnapshotInfo newest = stored.snapshot();
+        snapshot.accept(
+                newest == null ? GroupState.empty(group) : SnapshotFiles.read(newest).state());
+        AtomicReference<TermIndex> last =
+                new AtomicReference<>(
+                        newest == null ? TermIndex.valueOf(0, -1) : newest.getTermIndex());
+        stored.log()
+                .read(
+                        entry -> {
+                            last.set(TermIndex.valueOf(entry));
+                            if (entry.hasStateMachineLogEntry()) {
+                                entries.accept(batch(entry));
+                            }
+                        });
+        TermIndex end = Objects.requireNonNull(last.get());
+        return new LogEnd(end.getTerm(), end.getIndex());
+    }
+
+    private static Batch batch(LogEntryProto entry) {
+        return BatchCodec.decode(
+                entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+    }
+
+    /** Whether there are entries behind the snapshot; a node that was sent one may have none. */
+    public boolean hasLog() throws IOException {
+        return !new GroupDirectory(directory).log().files().isEmpty();
+    }
+
+    /** When the log was written last, or the snapshot if there is no log, by the files. */
+    public FileTime lastWritten() throws IOException {
+        GroupDirectory stored = new GroupDirectory(directory);
+        List<Path> files = new ArrayList<>(stored.log().files());
+        SingleFileSnapshotInfo snapshot = files.isEmpty() ? stored.snapshot() : null;
+        if (snapshot != null) {
+            files.add(snapshot.getFile().getPath());
+        }
+        FileTime last = FileTime.fromMillis(0);
+        for (Path file : files) {
+            FileTime written = Files.getLastModifiedTime(file);
+            last = written.compareTo(last) > 0 ? written : last;
+        }
+        return last;
+    }
+
+    /**
+     * Creates the group with one member, whose log goes on from the state. The caller makes the
+     * directory durable.
+     */
+    public void create(String node, HostPort address, GroupState state) throws IOException {
+        try (RaftStorage created =
+                RaftStorage.newBuilder()
+                        .setDirectory(directory.toFile())
+                        .setLogCorruptionPolicy(CorruptionPolicy.EXCEPTION)
+                        .setOption(RaftStorage.StartupOption.FORMAT)
+                        .setStorageFreeSpaceMin(SizeInBytes.ZERO)
+                        .build()) {
+            created.initialize();
+            SnapshotFiles snapshots = new SnapshotFiles();
+            snapshots.init(created);
+            snapshots.write(state.beginSnapshot(), BEGIN);
+            created.getMetadataFile()
+                    .persist(RaftStorageMetadata.valueOf(BEGIN.getTerm(), RaftPeerId.valueOf("")));
+        }
+        InitialPeers.write(storage, List.of(RaftNode.peer(node, address)), false);
+    }
+}

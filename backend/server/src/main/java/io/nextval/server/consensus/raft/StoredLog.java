@@ -1,0 +1,211 @@
+package io.nextval.server.consensus.raft;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The log segments of a stopped group, sorted into those that continue its snapshot and those that
+ * a crash left behind. A starting node repairs the directory accordingly, and {@code nextval
+ * recover} reads the same segments without changing them. The caller's thread.
+ *
+ * <p><b>Why the others may go.</b> A segment is obsolete only if it is empty or the snapshot covers
+ * all its entries. That is the case before a gap, which an interrupted purge leaves, and in a log
+ * that does not reach the snapshot, which an interrupted snapshot installation leaves. Ratis could
+ * not open the former and could not append to the latter. Any subset of the repairs leaves a
+ * directory that is sorted the same way, so a crash may interrupt them too.
+ */
+final class StoredLog {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredLog.class);
+    private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
+    private static final long OPEN = Long.MAX_VALUE;
+
+    /** More than any entry has. */
+    private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf("4MB");
+
+    /**
+     * @param namedLast the last index according to the file's name, or {@link #OPEN}
+     * @param scan null for a closed segment that was taken at its name; Ratis verifies it
+     */
+    private record Segment(Path file, long first, long namedLast, @Nullable SegmentScan scan) {
+        long last() {
+            return scan == null ? namedLast : first + scan.entries() - 1;
+        }
+    }
+
+    private final List<Segment> kept = new ArrayList<>();
+    private final List<Path> obsolete = new ArrayList<>();
+    private final long snapshotIndex;
+    private boolean complete = true;
+
+    /**
+     * Inspects the segments without changing them.
+     *
+     * @param files all files of the log's directory
+     * @param snapshot the last entry of the newest snapshot; null if there is none
+     * @throws IOException if a segment is corrupt
+     */
+    StoredLog(List<Path> files, @Nullable TermIndex snapshot) throws IOException {
+        snapshotIndex = snapshot == null ? -1 : snapshot.getIndex();
+        List<Segment> named = segments(files);
+        for (int i = named.size() - 1; i >= 0; i--) {
+            Segment segment = named.get(i);
+            if (kept.isEmpty() || segment.namedLast == OPEN) {
+                segment = scanned(segment, named.get(named.size() - 1).first);
+            }
+            if (segment.last() < segment.first) {
+                obsolete.add(segment.file);
+            } else if (kept.isEmpty()
+                    ? reaches(segment, snapshot)
+                    : segment.last() + 1 == kept.get(0).first) {
+                kept.add(0, segment);
+            } else {
+                obsolete.add(segment.file);
+                complete &= segment.last() <= snapshotIndex;
+            }
+        }
+        complete &= kept.isEmpty() || kept.get(0).first <= snapshotIndex + 1;
+    }
+
+    private static List<Segment> segments(List<Path> files) {
+        List<Segment> segments = new ArrayList<>();
+        for (Path file : files) {
+            Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+                boolean open = name.group(1) != null;
+                long first = Long.parseLong(name.group(open ? 1 : 2));
+                long last = open ? OPEN : Long.parseLong(name.group(3));
+                segments.add(new Segment(file, first, last, null));
+            }
+        }
+        segments.sort(Comparator.comparingLong(Segment::first));
+        return segments;
+    }
+
+    /**
+     * A closed segment was synced in full. It has fewer entries than its name says only if Ratis
+     * truncated it and crashed before renaming it; then no later segment exists.
+     */
+    private Segment scanned(Segment named, long newestFirst) throws IOException {
+        if (named.namedLast < snapshotIndex) {
+            return named;
+        }
+        SegmentScan scan = SegmentScan.of(named.file, named.first, named.namedLast);
+        Segment segment = new Segment(named.file, named.first, named.namedLast, scan);
+        if (named.namedLast != OPEN && segment.last() < named.namedLast) {
+            complete &=
+                    scan.entries() > 0
+                            && scan.bytes() == Files.size(named.file)
+                            && newestFirst <= named.namedLast;
+        }
+        return segment;
+    }
+
+    /** Whether the next entry after the snapshot can follow a log that ends with this segment. */
+    private static boolean reaches(Segment segment, @Nullable TermIndex snapshot) {
+        return snapshot == null
+                || segment.last() > snapshot.getIndex()
+                || (segment.last() == snapshot.getIndex()
+                        && Objects.requireNonNull(segment.scan).lastTerm() == snapshot.getTerm());
+    }
+
+    /** False if entries after the snapshot are missing. */
+    boolean complete() {
+        return complete;
+    }
+
+    /** The segments that hold the log, oldest first. */
+    List<Path> files() {
+        return kept.stream().map(Segment::file).toList();
+    }
+
+    /** Brings a complete log into the form that Ratis expects. The caller fsyncs the directory. */
+    void repair() throws IOException {
+        for (Path file : obsolete) {
+            LOG.info("deleting {}, which has no entry after the latest snapshot", file);
+            Files.delete(file);
+        }
+        for (Segment segment : kept) {
+            if (segment.scan != null && segment.scan.torn()) {
+                cut(segment.file, segment.scan.bytes());
+            }
+            boolean staysOpen =
+                    segment.namedLast == OPEN && segment.equals(kept.get(kept.size() - 1));
+            if (!staysOpen && segment.last() != segment.namedLast) {
+                String closed = "log_" + segment.first + "-" + segment.last();
+                Fsync.rename(segment.file, segment.file.resolveSibling(closed));
+            }
+        }
+    }
+
+    private static void cut(Path file, int bytes) throws IOException {
+        LOG.warn(
+                "{} ends with an entry that was never written whole, as after a power loss; it was"
+                        + " not acknowledged, and the file is truncated before it, at byte {}",
+                file,
+                bytes);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(bytes).force(true);
+        }
+    }
+
+    /** Reads the entries after the snapshot with Ratis' own reader, and changes no segment. */
+    void read(Consumer<LogEntryProto> entries) throws IOException {
+        for (Segment segment : kept) {
+            if (segment.last() <= snapshotIndex) {
+                continue;
+            }
+            if (segment.scan == null || !segment.scan.torn()) {
+                read(segment, segment.file, entries);
+                continue;
+            }
+            Path copy = Files.createTempFile("nextval-log-", ".tmp"); // for its owner only
+            try {
+                byte[] log = Files.readAllBytes(segment.file);
+                read(segment, Files.write(copy, Arrays.copyOf(log, segment.scan.bytes())), entries);
+            } finally {
+                Files.delete(copy);
+            }
+        }
+    }
+
+    private void read(Segment segment, Path contents, Consumer<LogEntryProto> entries)
+            throws IOException {
+        int count =
+                LogSegment.readSegmentFile(
+                        contents.toFile(),
+                        LogSegmentPath.matchLogSegment(segment.file).getStartEnd(),
+                        ENTRY_MAX,
+                        CorruptionPolicy.EXCEPTION,
+                        null,
+                        entry -> {
+                            if (entry.getIndex() > snapshotIndex) {
+                                entries.accept(entry);
+                            }
+                        });
+        if (segment.first + count - 1 != segment.last()) {
+            throw new IOException(
+                    segment.file + " lacks the entries from index " + (segment.first + count));
+        }
+    }
+}

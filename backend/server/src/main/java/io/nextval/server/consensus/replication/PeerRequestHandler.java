@@ -1,0 +1,304 @@
+package io.nextval.server.consensus.replication;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.nextval.server.consensus.election.FailoverCandidateSelector;
+import io.nextval.server.consensus.election.LeaderExitDetector;
+import io.nextval.server.consensus.election.LeaderSilenceDetector;
+import io.nextval.server.consensus.election.LearnerVotes;
+import io.nextval.server.consensus.election.SplitVoteGuard;
+import io.nextval.server.consensus.transport.PeerCall;
+import io.nextval.server.consensus.transport.PeerFrames;
+import io.nextval.server.consensus.transport.PeerPort;
+
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Hands a peer's calls to Ratis and sends what it answers. Entries go in on the event loop, in the
+ * order they came, and are answered once they are on the disk; what writes files or waits goes to
+ * other threads. While the disk is stalled, all calls that need it are refused.
+ */
+public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
+
+    private final RaftServer server;
+    private final PeerPort port;
+    private final Executor blocking;
+    private final Executor writing;
+    private final DiskWatch disk;
+    private final FailoverCandidateSelector failover;
+    private final LeaderExitDetector leaders;
+    private final LeaderSilenceDetector silent;
+    private final SplitVoteGuard splitVoteGuard;
+    private final IncomingEntries entries;
+
+    public PeerRequestHandler(
+            RaftServer server,
+            PeerPort port,
+            Executor blocking,
+            Executor writing,
+            DiskWatch disk,
+            FailoverCandidateSelector failover,
+            LeaderExitDetector leaders,
+            LeaderSilenceDetector silent,
+            SplitVoteGuard splitVoteGuard,
+            IncomingEntries entries) {
+        this.server = server;
+        this.port = port;
+        this.blocking = blocking;
+        this.writing = writing;
+        this.disk = disk;
+        this.failover = failover;
+        this.leaders = leaders;
+        this.silent = silent;
+        this.splitVoteGuard = splitVoteGuard;
+        this.entries = entries;
+    }
+
+    /** Work that may block. */
+    private interface Work {
+        MessageLite run() throws IOException;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) throws IOException {
+        int kind = frame.readUnsignedByte();
+        long number = frame.readLong();
+        PeerCall call = PeerCall.of(kind);
+        if (call == null) {
+            throw new IOException("unknown call " + kind);
+        }
+        ByteBuffer message = frame.nioBuffer();
+        switch (call) {
+            case APPEND_ENTRIES -> {
+                AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(message);
+                leaders.heard(request.getServerRequest(), context.channel());
+                answer(context, call, number, take(request));
+            }
+            case REQUEST_VOTE -> {
+                RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message);
+                if (request.getPreVote() && LeaderExitDetector.hasIds(request.getServerRequest())) {
+                    failover.told(request);
+                }
+                boolean due = silent.isDue(request);
+                runWriting(
+                        context,
+                        call,
+                        number,
+                        request.getServerRequest(),
+                        () -> vote(request, due, context.executor()));
+            }
+            case INSTALL_SNAPSHOT -> {
+                InstallSnapshotRequestProto request =
+                        InstallSnapshotRequestProto.parseFrom(message);
+                runWriting(
+                        context,
+                        call,
+                        number,
+                        request.getServerRequest(),
+                        () -> install(request, context.executor()));
+            }
+            case START_LEADER_ELECTION -> {
+                StartLeaderElectionRequestProto request =
+                        StartLeaderElectionRequestProto.parseFrom(message);
+                runWriting(
+                        context,
+                        call,
+                        number,
+                        request.getServerRequest(),
+                        () -> server.startLeaderElection(request));
+            }
+            case CLIENT_REQUEST -> {
+                RaftClientRequestProto request = RaftClientRequestProto.parseFrom(message);
+                run(
+                        context,
+                        call,
+                        number,
+                        () ->
+                                ClientProtoUtils.toRaftClientReplyProto(
+                                        server.submitClientRequest(
+                                                ClientProtoUtils.toRaftClientRequest(request))));
+            }
+            case GROUP_LIST -> {
+                GroupListRequestProto request = GroupListRequestProto.parseFrom(message);
+                run(
+                        context,
+                        call,
+                        number,
+                        () ->
+                                ClientProtoUtils.toGroupListReplyProto(
+                                        server.getGroupList(
+                                                ClientProtoUtils.toGroupListRequest(request))));
+            }
+            case PEER_LIST ->
+                    run(context, call, number, () -> StringValue.of(port.list().toText()));
+            case QUESTION -> {
+                String question = StringValue.parseFrom(message).getValue();
+                run(context, call, number, () -> StringValue.of(port.answer(question)));
+            }
+        }
+    }
+
+    /** Entries that come too early are refused when they may come, so that they stay in order. */
+    private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
+        CompletableFuture<Void> heard = port.heard(request.getServerRequest().getRequestorId());
+        return heard.isDone()
+                ? entries.take(request)
+                : heard.thenCompose(
+                        done ->
+                                CompletableFuture.failedFuture(
+                                        new IOException("this node was starting")));
+    }
+
+    /** Runs a call for which Ratis may fsync while it holds the group's lock. */
+    private void runWriting(
+            ChannelHandlerContext context,
+            PeerCall call,
+            long number,
+            RaftRpcRequestProto from,
+            Work work) {
+        if (disk.stalled()) {
+            answer(context, call, number, CompletableFuture.failedFuture(DiskWatch.refusal()));
+            return;
+        }
+        Runnable unlock = entries.expectLock(from);
+        answer(
+                context,
+                call,
+                number,
+                port.heard(from.getRequestorId())
+                        .thenCompose(heard -> submit(writing, work))
+                        .whenComplete((reply, failure) -> unlock.run()));
+    }
+
+    private RequestVoteReplyProto vote(
+            RequestVoteRequestProto request, boolean leaderSilent, Executor loop)
+            throws IOException {
+        RaftGroupId group =
+                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+        RequestVoteReplyProto reply =
+                LearnerVotes.answer(server.getDivision(group), request, leaderSilent);
+        if (reply == null) {
+            reply =
+                    splitVoteGuard.answer(
+                            server.getDivision(group), request, server.requestVote(request));
+        }
+        if (leaderSilent) {
+            reply = LeaderSilenceDetector.grant(server.getDivision(group), request, reply);
+        }
+        DurableVotes.force(server, request, disk);
+        if (reply.getServerReply().getSuccess()) {
+            loop.execute(() -> silent.agreed(group));
+        }
+        return reply;
+    }
+
+    /** A blocking thread; the loop learns of it before it can see the leader's next entries. */
+    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request, Executor loop)
+            throws IOException {
+        RaftGroupId group =
+                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+        if (!entries.ready(group)) {
+            throw new ServerNotReadyException("group " + group + " is starting or closing");
+        }
+        if (KnownSnapshots.knows(server.getDivision(group), request)) {
+            return KnownSnapshots.answer(server.getDivision(group), request);
+        }
+        InstallSnapshotReplyProto reply;
+        synchronized (entries) { // Ratis writes some of it outside of its own lock
+            reply = ReceivedConfiguration.install(server.getDivision(group), request);
+        }
+        if (reply.getResult() == InstallSnapshotResult.SUCCESS
+                && request.getSnapshotChunk().getDone()) {
+            loop.execute(() -> entries.logReplaced(group));
+            DurableVotes.forceTerm(server.getDivision(group), request.getLeaderTerm(), disk);
+        }
+        return reply;
+    }
+
+    private void run(ChannelHandlerContext context, PeerCall call, long number, Work work) {
+        answer(context, call, number, submit(blocking, work));
+    }
+
+    private static CompletableFuture<MessageLite> submit(Executor threads, Work work) {
+        CompletableFuture<MessageLite> reply = new CompletableFuture<>();
+        try {
+            threads.execute(
+                    () -> {
+                        try {
+                            reply.complete(work.run());
+                        } catch (IOException | RuntimeException e) {
+                            reply.completeExceptionally(e);
+                        }
+                    });
+        } catch (RejectedExecutionException e) {
+            reply.completeExceptionally(new IOException("too many calls wait", e));
+        }
+        return reply;
+    }
+
+    private static void answer(
+            ChannelHandlerContext context,
+            PeerCall call,
+            long number,
+            CompletableFuture<? extends MessageLite> reply) {
+        var unused =
+                reply.whenComplete(
+                        (message, failure) -> write(context, call, number, message, failure));
+    }
+
+    private static void write(
+            ChannelHandlerContext context,
+            PeerCall call,
+            long number,
+            @Nullable MessageLite message,
+            @Nullable Throwable failure) {
+        ByteBuf frame =
+                message == null
+                        ? PeerFrames.error(
+                                context.alloc(),
+                                number,
+                                failure == null ? new IOException("no answer") : failure)
+                        : PeerFrames.frame(
+                                context.alloc(), call.number | PeerCall.REPLY, number, message);
+        var unused = context.writeAndFlush(frame, context.voidPromise());
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        leaders.ended(context.channel(), !disk.stalled());
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("connection from {}", context.channel().remoteAddress(), cause);
+        var unused = context.close();
+    }
+}

@@ -1,0 +1,359 @@
+package io.nextval.server.consensus.replication;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.server.consensus.election.CheckQuorum;
+import io.nextval.server.consensus.election.FailoverCandidateSelector;
+import io.nextval.server.consensus.election.LeaderExitDetector;
+import io.nextval.server.consensus.election.LeaderSilenceDetector;
+import io.nextval.server.consensus.election.SplitVoteGuard;
+import io.nextval.server.consensus.election.StepDown;
+import io.nextval.server.consensus.transport.PeerAddress;
+import io.nextval.server.consensus.transport.PeerCall;
+import io.nextval.server.consensus.transport.PeerConnection;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.consensus.transport.PrefaceCheck;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.threads.EventLoops;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A node's end of the transport: listens to its peers and keeps a connection to each of them. One
+ * event loop serves them all, since what it does is short; what may block is done by a few threads
+ * of their own.
+ */
+final class PeerService implements RaftServerRpc {
+    private static final int BLOCKING_THREADS = 4;
+    private static final int BLOCKING_CALLS_MAX = 1_000;
+
+    private final RaftServer server;
+    private final RpcType type;
+    private final ServerTls tls;
+    private final PeerPort port;
+    private final long timeoutMillis;
+    private final EventLoopGroup loops = EventLoops.of("peer-io", 1);
+    private final ThreadPoolExecutor blocking = pool("peer-call");
+
+    /** For votes, elections and snapshots, so that a hung disk leaves the other threads free. */
+    private final ThreadPoolExecutor writing = pool("peer-write");
+
+    /** At most two a group are busy. Not with the others, whose calls may wait for this one. */
+    private final ExecutorService waiting =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term", true));
+
+    private final Map<RaftPeerId, RaftPeer> peers = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, PeerConnection> connections = new ConcurrentHashMap<>();
+    private final FailoverCandidateSelector failover;
+    private final LeaderExitDetector leaders;
+    private final LeaderSilenceDetector silent;
+    private final SplitVoteGuard splitVoteGuard = new SplitVoteGuard();
+    private final CheckQuorum leads;
+    private final IncomingEntries entries;
+    private final DiskWatch disk;
+    private final StalledLogs logs;
+
+    PeerService(RaftServer server, RpcType type, ServerTls tls, PeerPort port) {
+        this.server = server;
+        this.type = type;
+        this.tls = tls;
+        this.port = port;
+        this.timeoutMillis =
+                RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
+                        .toLong(TimeUnit.MILLISECONDS);
+        disk =
+                new DiskWatch(
+                        RaftServerConfigKeys.storageDir(server.getProperties()).get(0).toPath());
+        failover = new FailoverCandidateSelector(server, writing, this::connection);
+        leaders = new LeaderExitDetector(server, blocking, failover, peers::get);
+        silent = new LeaderSilenceDetector(server, writing, this::connection);
+        StepDown stepDown = new StepDown(server, waiting);
+        leads = new CheckQuorum(server, stepDown);
+        logs = new StalledLogs(server, disk, stepDown);
+        entries = new IncomingEntries(server, waiting, silent, disk);
+    }
+
+    private static ThreadPoolExecutor pool(String name) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(
+                        BLOCKING_THREADS,
+                        BLOCKING_THREADS,
+                        10,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(BLOCKING_CALLS_MAX),
+                        new DefaultThreadFactory(name, true));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return type;
+    }
+
+    @Override
+    public void start() throws IOException {
+        try {
+            new ServerBootstrap()
+                    .group(loops)
+                    .channelFactory(() -> new NioServerSocketChannel(port.socket()))
+                    .childOption(ChannelOption.TCP_NODELAY, true)
+                    .childOption(ChannelOption.SO_KEEPALIVE, true)
+                    .childHandler(
+                            new ChannelInitializer<Channel>() {
+                                @Override
+                                protected void initChannel(Channel accepted) {
+                                    encrypt(accepted.pipeline());
+                                    accepted.pipeline()
+                                            .addLast(new PrefaceCheck())
+                                            .addLast(
+                                                    new PeerRequestHandler(
+                                                            server,
+                                                            port,
+                                                            blocking,
+                                                            writing,
+                                                            disk,
+                                                            failover,
+                                                            leaders,
+                                                            silent,
+                                                            splitVoteGuard,
+                                                            entries));
+                                }
+                            })
+                    .register()
+                    .syncUninterruptibly();
+            var unused =
+                    loops.scheduleWithFixedDelay(
+                            this::look,
+                            LeaderSilenceDetector.LOOK_MILLIS,
+                            LeaderSilenceDetector.LOOK_MILLIS,
+                            TimeUnit.MILLISECONDS);
+            disk.start();
+        } catch (RuntimeException e) {
+            throw new IOException(port.address() + " cannot be listened to", e);
+        }
+    }
+
+    private void look() {
+        logs.look();
+        if (!disk.stalled()) {
+            silent.look();
+        }
+        leads.look();
+    }
+
+    /** A group has started; any thread. */
+    void opened(RaftGroupId group) {
+        entries.begin(group);
+        loops.execute(
+                () -> {
+                    leads.opened(group);
+                    logs.opened(group);
+                });
+    }
+
+    private void encrypt(ChannelPipeline pipeline) {
+        if (tls.mutualBetweenNodes()) {
+            pipeline.addLast(tls.fromPeer());
+        }
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return port.address().toSocketAddress();
+    }
+
+    /**
+     * What the groups' logs say of addresses, which may have changed since: {@link #find} knows
+     * better.
+     */
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> added) {
+        for (RaftPeer peer : added) {
+            if (peer.getAddress() != null) {
+                peers.putIfAbsent(peer.getId(), peer);
+            }
+        }
+    }
+
+    /** Where a peer is from here on. */
+    void find(RaftPeer peer) {
+        RaftPeer before = peers.put(peer.getId(), peer);
+        PeerConnection open = connections.get(peer.getId());
+        if (open != null && (before == null || !peer.getAddress().equals(before.getAddress()))) {
+            open.moveTo(PeerAddress.of(peer.getAddress()));
+        }
+    }
+
+    /** The connection to a peer, which need not be open. */
+    PeerConnection connection(RaftPeer peer) {
+        return connections.computeIfAbsent(peer.getId(), id -> connect(peer));
+    }
+
+    /** Whether the leader that was heard of last in a group is still connected; any thread. */
+    boolean connected(RaftGroupId group) {
+        return leaders.connected(group);
+    }
+
+    DiskWatch disk() {
+        return disk;
+    }
+
+    StalledLogs logs() {
+        return logs;
+    }
+
+    IncomingEntries entries() {
+        return entries;
+    }
+
+    /** The event loop of all connections. */
+    Executor loop() {
+        return loops;
+    }
+
+    long timeoutMillis() {
+        return timeoutMillis;
+    }
+
+    private PeerConnection connect(RaftPeer peer) {
+        RaftPeer known = peers.getOrDefault(peer.getId(), peer);
+        return new PeerConnection(
+                peer.getId().toString(),
+                PeerAddress.of(known.getAddress()),
+                tls,
+                loops.next().next());
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
+            throws IOException {
+        return ask(
+                PeerCall.APPEND_ENTRIES,
+                request.getServerRequest().getReplyId(),
+                request,
+                AppendEntriesReplyProto.parser());
+    }
+
+    /**
+     * A candidate has voted for itself before it asks others.
+     *
+     * <p>One that has missed the entry which took its vote away is told by the leader to shut down,
+     * and Ratis would end the group here as if it had failed. That answer counts as a plain no: a
+     * learner gets the entry later, and only the catalog says whether a node was removed.
+     */
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        if (disk.stalled()) {
+            throw new IOException("this node does not stand for election: its disk is overdue");
+        }
+        DurableVotes.force(server, request, disk);
+        RequestVoteReplyProto reply =
+                ask(
+                        PeerCall.REQUEST_VOTE,
+                        request.getServerRequest().getReplyId(),
+                        request,
+                        RequestVoteReplyProto.parser());
+        return reply.toBuilder().clearShouldShutdown().build();
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
+            throws IOException {
+        return ask(
+                PeerCall.INSTALL_SNAPSHOT,
+                request.getServerRequest().getReplyId(),
+                request,
+                InstallSnapshotReplyProto.parser());
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(
+            StartLeaderElectionRequestProto request) throws IOException {
+        return ask(
+                PeerCall.START_LEADER_ELECTION,
+                request.getServerRequest().getReplyId(),
+                request,
+                StartLeaderElectionReplyProto.parser());
+    }
+
+    private <T> T ask(PeerCall call, ByteString to, MessageLite request, Parser<T> reply)
+            throws IOException {
+        awaitHeard(to);
+        RaftPeer peer = peers.get(RaftPeerId.valueOf(to));
+        if (peer == null) {
+            throw new IOException("no address of node " + to.toStringUtf8() + " is known");
+        }
+        return connection(peer).ask(call, request, reply, timeoutMillis);
+    }
+
+    private void awaitHeard(ByteString peer) throws IOException {
+        try {
+            port.heard(peer).get(timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(peer.toStringUtf8() + " has not told what it knows yet", e);
+        }
+    }
+
+    /** Nothing to do: a connection notices by itself when it is broken. */
+    @Override
+    public void handleException(RaftPeerId id, Exception cause, boolean reconnect) {}
+
+    @Override
+    public void close() throws IOException {
+        connections.values().forEach(PeerConnection::close);
+        disk.close();
+        blocking.shutdown();
+        writing.shutdown();
+        waiting.shutdown();
+        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        try {
+            loops.terminationFuture().get(2, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("the event loop of the Raft port does not end", e);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.nextval.server.consensus.replication;
+
+import io.nextval.server.consensus.election.StepDown;
+
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Follows the flush index of each log for {@link DiskWatch}, and makes a leader with a stalled disk
+ * step down. Ratis commits no entry before the leader has flushed it, yet keeps sending heartbeats,
+ * so the group would stand still for as long as the disk does. The event loop of the Raft port
+ * only.
+ *
+ * <p><b>Only if it helps.</b> The leader steps down when a quorum of the other voters has had
+ * entries on disk for half a second that it has not flushed itself. That proves that they can go on
+ * without it. So the leader of a single node stays, and so do all leaders when all disks hang: they
+ * continue as soon as the disks do, without an election.
+ */
+final class StalledLogs {
+    private static final Logger LOG = LoggerFactory.getLogger(StalledLogs.class);
+
+    private static final int OVERTAKEN_LOOKS_MIN = 5;
+
+    private final RaftServer server;
+    private final DiskWatch disk;
+    private final StepDown stepDown;
+    private final Map<RaftGroupId, Progress> groups = new HashMap<>();
+
+    /** What the latest leader on this node knows of its followers. */
+    private final Map<RaftGroupId, Map<RaftPeerId, FollowerInfo>> followers =
+            new ConcurrentHashMap<>();
+
+    private static final class Progress {
+        private long flushed = RaftLog.INVALID_LOG_INDEX;
+        private int waitingLooks;
+        private int overtakenLooks;
+    }
+
+    StalledLogs(RaftServer server, DiskWatch disk, StepDown stepDown) {
+        this.server = server;
+        this.disk = disk;
+        this.stepDown = stepDown;
+    }
+
+    void opened(RaftGroupId group) {
+        groups.put(group, new Progress());
+    }
+
+    /** This node has begun to replicate a group to a follower. Any thread. */
+    void replicates(RaftGroupId group, FollowerInfo follower) {
+        followers
+                .computeIfAbsent(group, id -> new ConcurrentHashMap<>())
+                .put(follower.getId(), follower);
+    }
+
+    void look() {
+        int waitingLooks = 0;
+        boolean flushed = false;
+        boolean replicated = false;
+        for (Map.Entry<RaftGroupId, Progress> group : groups.entrySet()) {
+            try {
+                RaftServer.Division member = server.getDivision(group.getKey());
+                if (member.getInfo().isAlive()) {
+                    flushed |= look(member, group.getValue());
+                    waitingLooks = Math.max(waitingLooks, group.getValue().waitingLooks);
+                    replicated |= member.getRaftConf().getCurrentPeers().size() > 1;
+                }
+            } catch (IOException | IllegalStateException e) {
+                LOG.debug("{}: the group is closing", group.getKey(), e);
+            }
+        }
+        disk.logs(waitingLooks, flushed, replicated);
+    }
+
+    /** Returns whether the log has flushed entries since the last look. */
+    private boolean look(RaftServer.Division member, Progress progress) {
+        RaftLog log = member.getRaftLog();
+        long flushed = log.getFlushIndex();
+        boolean moved = flushed != progress.flushed;
+        progress.flushed = flushed;
+        if (moved || flushed >= log.getNextIndex() - 1) {
+            progress.waitingLooks = 0;
+            progress.overtakenLooks = 0;
+            return moved;
+        }
+        progress.waitingLooks++;
+        List<RaftPeer> successors = quorumAhead(member, flushed);
+        progress.overtakenLooks = successors.isEmpty() ? 0 : progress.overtakenLooks + 1;
+        if (progress.overtakenLooks >= OVERTAKEN_LOOKS_MIN && disk.stalled()) {
+            progress.overtakenLooks = 0;
+            stepDown.begin(member.getMemberId().getGroupId(), "the disk is overdue", successors);
+        }
+        return false;
+    }
+
+    /** The voters that have more on disk than this leader; none unless they are a quorum. */
+    private List<RaftPeer> quorumAhead(RaftServer.Division member, long flushed) {
+        if (!member.getInfo().isLeader()) {
+            return List.of();
+        }
+        Map<RaftPeerId, FollowerInfo> known =
+                followers.getOrDefault(member.getMemberId().getGroupId(), Map.of());
+        Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
+        List<RaftPeer> ahead = new ArrayList<>();
+        for (RaftPeer voter : voters) {
+            FollowerInfo follower = known.get(voter.getId());
+            if (follower != null && follower.getMatchIndex() > flushed) {
+                ahead.add(voter);
+            }
+        }
+        return ahead.size() * 2 > voters.size() ? ahead : List.of();
+    }
+}

@@ -1,0 +1,152 @@
+package io.nextval.server.consensus.transport;
+
+import io.netty.channel.EventLoopGroup;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.threads.EventLoops;
+
+import org.apache.ratis.client.RaftClientConfigKeys;
+import org.apache.ratis.client.RaftClientRpc;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.protocol.GroupListRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A Ratis client's end of the transport: requests to a group, which groups a node has, and which
+ * peers it was given. All other administration is done by a node in its own process, so the port
+ * does not serve it.
+ */
+public final class PeerClientRpc implements RaftClientRpc {
+    private final EventLoopGroup loops = EventLoops.of("peer-client", 1);
+    private final Map<RaftPeerId, PeerConnection> connections = new ConcurrentHashMap<>();
+    private final ServerTls tls;
+    private final long timeoutMillis;
+
+    public PeerClientRpc(RaftProperties properties, ServerTls tls) {
+        this.tls = tls;
+        this.timeoutMillis =
+                RaftClientConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> added) {
+        for (RaftPeer peer : added) {
+            connections.computeIfAbsent(
+                    peer.getId(),
+                    id ->
+                            new PeerConnection(
+                                    id.toString(),
+                                    PeerAddress.of(peer.getAddress()),
+                                    tls,
+                                    loops.next().next()));
+        }
+    }
+
+    /**
+     * Asks a node for its list of peers.
+     *
+     * @throws IOException if it does not answer
+     */
+    public PeerList peerList(RaftPeerId peer) throws IOException {
+        return PeerList.parse(
+                connection(peer)
+                        .ask(
+                                PeerCall.PEER_LIST,
+                                Empty.getDefaultInstance(),
+                                StringValue.parser(),
+                                timeoutMillis)
+                        .getValue());
+    }
+
+    /**
+     * Asks a node a question in words that the nodes have agreed on; older ones understand none.
+     *
+     * @throws IOException if it does not answer
+     */
+    public String question(RaftPeerId peer, String question) throws IOException {
+        return connection(peer)
+                .ask(
+                        PeerCall.QUESTION,
+                        StringValue.of(question),
+                        StringValue.parser(),
+                        timeoutMillis)
+                .getValue();
+    }
+
+    /**
+     * The same without waiting: the answer; empty if the node is up and does not understand. The
+     * future fails if the node does not answer in time, and completes on a thread that must not be
+     * blocked.
+     */
+    public CompletableFuture<String> questioned(RaftPeerId peer, String question, long millisMax) {
+        PeerConnection connection = connections.get(peer);
+        if (connection == null) {
+            return CompletableFuture.failedFuture(
+                    new IOException("no address of node " + peer + " is known"));
+        }
+        return connection
+                .asked(PeerCall.QUESTION, StringValue.of(question), StringValue.parser(), millisMax)
+                .thenApply(StringValue::getValue)
+                .exceptionallyCompose(
+                        unanswered ->
+                                connection
+                                        .asked(
+                                                PeerCall.PEER_LIST,
+                                                Empty.getDefaultInstance(),
+                                                StringValue.parser(),
+                                                millisMax)
+                                        .thenApply(up -> ""))
+                .orTimeout(millisMax, TimeUnit.MILLISECONDS);
+    }
+
+    private PeerConnection connection(RaftPeerId peer) throws IOException {
+        PeerConnection connection = connections.get(peer);
+        if (connection == null) {
+            throw new IOException("no address of node " + peer + " is known");
+        }
+        return connection;
+    }
+
+    @Override
+    public RaftClientReply sendRequest(RaftClientRequest request) throws IOException {
+        PeerConnection connection = connection(request.getServerId());
+        if (request instanceof GroupListRequest list) {
+            return ClientProtoUtils.toGroupListReply(
+                    connection.ask(
+                            PeerCall.GROUP_LIST,
+                            ClientProtoUtils.toGroupListRequestProto(list),
+                            GroupListReplyProto.parser(),
+                            timeoutMillis));
+        }
+        if (request.getClass() != RaftClientRequest.class) {
+            throw new IOException(
+                    request.getClass().getSimpleName() + " is not served between nodes");
+        }
+        return ClientProtoUtils.toRaftClientReply(
+                connection.ask(
+                        PeerCall.CLIENT_REQUEST,
+                        ClientProtoUtils.toRaftClientRequestProto(request),
+                        RaftClientReplyProto.parser(),
+                        timeoutMillis));
+    }
+
+    @Override
+    public void close() {
+        connections.values().forEach(PeerConnection::close);
+        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+}

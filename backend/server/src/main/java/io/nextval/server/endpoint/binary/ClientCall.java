@@ -1,0 +1,165 @@
+package io.nextval.server.endpoint.binary;
+
+import io.nextval.server.endpoint.listener.LargeFrames;
+import io.nextval.server.endpoint.listener.MemoryPool;
+import io.nextval.server.monitoring.instruments.CallKind;
+import io.nextval.server.monitoring.instruments.CallOutcome;
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.wire.Compile;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Next;
+import io.nextval.wire.NextByName;
+import io.nextval.wire.Prepare;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.Register;
+import io.nextval.wire.Reserve;
+import io.nextval.wire.SetValue;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request of a client, from the frame that was read to the reply that is written, and the way
+ * back for whoever answers it. Made on the connection's event loop, answered once, on any thread.
+ *
+ * <p>Reading the clock costs as much as a good part of a call, so it is read once for all that came
+ * or left together, and for all calls in one entry of the log.
+ */
+final class ClientCall implements Replies {
+    private static final byte[] NONE = {};
+    private static final String INSUFFICIENT_RESOURCES = "53";
+
+    /** A statement's text takes about so many times its bytes once it is parsed. */
+    private static final int PARSED_FACTOR = 32;
+
+    private static final int STATEMENT_BYTES = 512;
+
+    private final Outbox outbox;
+    private final Frame request;
+    private final CallKind kind;
+    private final long readNanos;
+    private final int held;
+    private int statementBytes;
+    private @Nullable EntryTimes entry;
+    private CallOutcome outcome = CallOutcome.OK;
+    private long answeredNanos;
+    private byte[] reply = NONE;
+
+    /**
+     * @param readNanos {@link System#nanoTime} when it had arrived
+     * @param held bytes of {@link LargeFrames} that are given back with the reply
+     */
+    ClientCall(Outbox outbox, Frame request, long readNanos, int held) {
+        this.outbox = outbox;
+        this.request = request;
+        this.kind = kind(request);
+        this.readNanos = readNanos;
+        this.held = held;
+    }
+
+    @Override
+    public void inEntry(EntryTimes times) {
+        entry = times;
+    }
+
+    @Override
+    public void reply(int requestId, Frame frame) {
+        outcome = outcome(frame);
+        EntryTimes times = entry;
+        // Numbers are there with their entry; other calls may have waited for more.
+        answeredNanos =
+                times != null
+                                && outcome == CallOutcome.OK
+                                && (kind == CallKind.NEXT || kind == CallKind.RESERVE)
+                        ? times.applied()
+                        : System.nanoTime();
+        outbox.reply(this, requestId, frame);
+    }
+
+    @Override
+    public ClientInfo client() {
+        return outbox.client();
+    }
+
+    /**
+     * Takes memory for a statement until it is answered; false if there is none left. Other
+     * requests are small, and limited by their number.
+     */
+    boolean takeMemory(MemoryPool statements, int frameBytes) {
+        if (kind != CallKind.SQL) {
+            return true;
+        }
+        int bytes = STATEMENT_BYTES + PARSED_FACTOR * Math.min(frameBytes, LargeFrames.LARGE_BYTES);
+        statementBytes = statements.take(bytes) ? bytes : 0;
+        return statementBytes != 0;
+    }
+
+    int statementBytes() {
+        return statementBytes;
+    }
+
+    int held() {
+        return held;
+    }
+
+    /** The outbox sets the reply before it hands the call to the event loop, which reads it. */
+    void setReply(byte[] encoded) {
+        reply = encoded;
+    }
+
+    byte[] reply() {
+        return reply;
+    }
+
+    /** The reply is written, or the client is gone. */
+    void end(Meters meters, long nowNanos) {
+        long took = nowNanos - readNanos;
+        meters.answered(kind, outcome, took);
+        if (meters.slowCalls().isSlow(took)) {
+            SlowCall slow =
+                    new SlowCall(
+                            request,
+                            kind,
+                            outcome,
+                            client(),
+                            readNanos,
+                            entry,
+                            answeredNanos,
+                            nowNanos);
+            if (meters.slowCalls().isSlow(slow.nanos())) {
+                meters.slowCalls().tell(slow::text);
+            }
+        }
+    }
+
+    private static CallKind kind(Frame request) {
+        if (request instanceof Next || request instanceof NextByName) {
+            return CallKind.NEXT;
+        } else if (request instanceof Reserve) {
+            return CallKind.RESERVE;
+        } else if (request instanceof SetValue) {
+            return CallKind.SETVAL;
+        } else if (request instanceof Compile
+                || request instanceof Prepare
+                || request instanceof Execute) {
+            return CallKind.SQL;
+        }
+        return request instanceof Register ? CallKind.REGISTER : CallKind.OTHER;
+    }
+
+    private static CallOutcome outcome(Frame reply) {
+        if (reply instanceof Failure failure) {
+            return switch (failure.retry()) {
+                case NEVER -> CallOutcome.REFUSED;
+                case UNKNOWN -> CallOutcome.UNKNOWN;
+                case SAFE ->
+                        failure.sqlState().startsWith(INSUFFICIENT_RESOURCES)
+                                ? CallOutcome.OVERLOADED
+                                : CallOutcome.UNAVAILABLE;
+            };
+        }
+        return reply instanceof Redirect ? CallOutcome.REDIRECTED : CallOutcome.OK;
+    }
+}

@@ -1,0 +1,278 @@
+package io.nextval.server.endpoint.binary;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.DecoderException;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.listener.Admission;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Envelope;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.FrameType;
+import io.nextval.wire.Goodbye;
+import io.nextval.wire.Hello;
+import io.nextval.wire.Ping;
+import io.nextval.wire.Pong;
+import io.nextval.wire.Retry;
+import io.nextval.wire.SaslInitial;
+import io.nextval.wire.SaslResponse;
+import io.nextval.wire.Welcome;
+import io.nextval.wire.WireException;
+import io.nextval.wire.WireLimits;
+import io.nextval.wire.codec.FrameCodec;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One client's connection: the handshake, then requests to the {@link RequestHandler}. Whatever is
+ * not the protocol ends this connection with a reason, and only this one. On its event loop.
+ */
+final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
+        implements Handshake.Exit {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+    private static final long LINGER_MILLIS = 500;
+
+    private static final Failure NO_MEMORY =
+            new Failure(
+                    SqlState.INSUFFICIENT_RESOURCES,
+                    Retry.SAFE,
+                    "the statements under way use all of this node's memory for them",
+                    "",
+                    "Send it again after a short pause, or give the node a larger heap.",
+                    0);
+    private static final Failure TOO_MANY_REQUESTS =
+            new Failure(
+                    SqlState.INSUFFICIENT_RESOURCES,
+                    Retry.SAFE,
+                    ServerLimits.REQUESTS_PER_CONNECTION.value()
+                            + " requests of this connection wait for their answers",
+                    "",
+                    "Send it again once some were answered.",
+                    0);
+
+    private final ServerIdentity identity;
+    private final RequestHandler handler;
+    private final ListenerContext shared;
+    private final FrameDecoder decoder;
+    private final Admission.Place place;
+    private final Handshake handshake;
+    private @Nullable Outbox outbox;
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable Future<?> handshakeDeadline;
+    private boolean closing;
+
+    ClientConnection(
+            ServerIdentity identity,
+            RequestHandler handler,
+            ListenerContext shared,
+            FrameDecoder decoder,
+            Admission.Place place) {
+        this.identity = identity;
+        this.handler = handler;
+        this.shared = shared;
+        this.decoder = decoder;
+        this.place = place;
+        this.handshake = new Handshake(shared, this);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext added) {
+        context = added;
+    }
+
+    /** The time for the handshake runs from here, whatever the client sends meanwhile. */
+    @Override
+    public void channelActive(ChannelHandlerContext active) {
+        String refusal = place.refusal();
+        if (refusal != null && !shared.tls()) {
+            goodbye(SqlState.TOO_MANY_CONNECTIONS, refusal);
+            return;
+        }
+        handshakeDeadline =
+                active.executor()
+                        .schedule(
+                                this::handshakeTimeOver,
+                                ServerLimits.HANDSHAKE_MILLIS.value(),
+                                TimeUnit.MILLISECONDS);
+    }
+
+    private void handshakeTimeOver() {
+        if (!closing) {
+            goodbye(
+                    SqlState.PROTOCOL_VIOLATION,
+                    "no handshake within the time for it, "
+                            + ServerLimits.HANDSHAKE_MILLIS.value()
+                            + " ms");
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext inactive) {
+        closing = true;
+        handshake.abandon();
+        cancelHandshakeDeadline();
+        long penance = handshake.nanosUntilTold(System.nanoTime());
+        if (penance > 0) {
+            var unused = inactive.executor().schedule(place::leave, penance, TimeUnit.NANOSECONDS);
+        } else {
+            place.leave();
+        }
+        inactive.fireChannelInactive();
+    }
+
+    private void cancelHandshakeDeadline() {
+        if (handshakeDeadline != null) {
+            handshakeDeadline.cancel(false);
+            handshakeDeadline = null;
+        }
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext reading, Envelope envelope) {
+        int held = decoder.takeHeld();
+        Outbox open = outbox;
+        if (closing || open == null || !request(open, envelope, held)) {
+            shared.large().give(held);
+            if (!closing && open == null) {
+                shakeHands(reading, envelope);
+            }
+        }
+    }
+
+    private void shakeHands(ChannelHandlerContext reading, Envelope envelope) {
+        String refusal = place.refusal();
+        if (refusal != null) {
+            goodbye(SqlState.TOO_MANY_CONNECTIONS, refusal);
+        } else {
+            handshake.receive(reading, envelope.requestId(), envelope.frame());
+        }
+    }
+
+    /** True if the request has taken over what is held for its frame. */
+    private boolean request(Outbox open, Envelope envelope, int held) {
+        Frame frame = envelope.frame();
+        int version = open.client().version();
+        if (frame instanceof Hello
+                || frame instanceof SaslInitial
+                || frame instanceof SaslResponse
+                || frame.type() >= FrameType.WELCOME) {
+            goodbye(SqlState.PROTOCOL_VIOLATION, "unexpected frame of type " + frame.type());
+            return false;
+        } else if (!VersionAdapter.knows(version, frame)) {
+            goodbye(
+                    SqlState.PROTOCOL_VIOLATION,
+                    "protocol version " + version + " has no frame of type " + frame.type());
+            return false;
+        }
+        ClientCall call = new ClientCall(open, frame, decoder.readNanos(), held);
+        if (!open.begin()) {
+            call.reply(envelope.requestId(), TOO_MANY_REQUESTS);
+        } else if (!call.takeMemory(shared.statements(), decoder.frameBytes())) {
+            call.reply(envelope.requestId(), NO_MEMORY);
+        } else if (frame instanceof Ping) {
+            call.reply(envelope.requestId(), new Pong());
+        } else {
+            handler.handle(frame, envelope.requestId(), call);
+        }
+        return true;
+    }
+
+    @Override
+    public void send(int requestId, Frame frame) {
+        byte[] bytes = FrameCodec.encode(requestId, frame);
+        var unused = context().writeAndFlush(Unpooled.wrappedBuffer(bytes));
+    }
+
+    @Override
+    public void welcome(int requestId, ClientInfo client) {
+        UUID cluster = identity.clusterId().get();
+        if (cluster == null) {
+            goodbye(
+                    SqlState.CANNOT_CONNECT_NOW,
+                    "this node does not belong to a cluster yet; its log says why");
+            return;
+        }
+        cancelHandshakeDeadline();
+        place.loggedIn();
+        outbox = new Outbox(context().channel(), client, shared);
+        send(
+                requestId,
+                new Welcome(
+                        client.version(),
+                        cluster,
+                        identity.nodeId(),
+                        identity.version(),
+                        WireLimits.FRAME_BYTES_MAX,
+                        identity.incarnation()));
+        decoder.handshakeDone();
+    }
+
+    /**
+     * Says why, then closes. What the client still sends is thrown away for a moment first: closing
+     * on top of unread bytes would reset the connection and take the reason with it.
+     */
+    @Override
+    public void goodbye(String sqlState, String reason) {
+        ChannelHandlerContext on = context();
+        closing = true;
+        handshake.abandon();
+        decoder.discard();
+        LOG.debug("closing {}: {}", on.channel().remoteAddress(), reason);
+        byte[] frame = FrameCodec.encode(0, new Goodbye(sqlState, reason));
+        var written = on.writeAndFlush(Unpooled.wrappedBuffer(frame));
+        if (on.channel() instanceof SocketChannel socket && !shared.tls()) {
+            written.addListener(done -> endOutput(socket));
+        }
+        var unused = on.executor().schedule(() -> close(on), LINGER_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private ChannelHandlerContext context() {
+        return Objects.requireNonNull(context, "not in a pipeline");
+    }
+
+    private static void endOutput(SocketChannel socket) {
+        var unused = socket.shutdownOutput();
+    }
+
+    private static void close(ChannelHandlerContext context) {
+        var unused = context.close();
+    }
+
+    /** A client that does not read its replies is not read from either. */
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        context.channel().config().setAutoRead(context.channel().isWritable());
+        context.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (closing) {
+            close(context);
+            return;
+        }
+        Throwable reason = cause instanceof DecoderException ? cause.getCause() : cause;
+        if (reason instanceof WireException) {
+            goodbye(SqlState.PROTOCOL_VIOLATION, String.valueOf(reason.getMessage()));
+        } else if (reason instanceof LimitException limit) {
+            goodbye(limit.sqlState(), String.valueOf(limit.getMessage()));
+        } else if (reason instanceof IOException || reason instanceof RejectedExecutionException) {
+            close(context);
+        } else {
+            LOG.error("closing {} after an error", context.channel().remoteAddress(), cause);
+            close(context);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.nextval.server.endpoint.binary;
+
+import io.netty.channel.WriteBufferWaterMark;
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.endpoint.listener.Admission;
+import io.nextval.server.endpoint.listener.LargeFrames;
+import io.nextval.server.endpoint.listener.ListeningPort;
+import io.nextval.server.endpoint.listener.MemoryPool;
+import io.nextval.server.endpoint.listener.UnreadReplies;
+import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.monitoring.instruments.RefusedLogins;
+import io.nextval.server.security.auth.Authenticator;
+import io.nextval.server.security.tls.ServerTls;
+
+/**
+ * The client port of a node. What costs time at a login, the TLS handshake, is computed on other
+ * threads than its event loops.
+ */
+public final class ClientListener extends ListeningPort {
+    private static final Kind KIND =
+            new Kind(
+                    "client address",
+                    "--listen",
+                    "client-io",
+                    Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2)),
+                    new WriteBufferWaterMark(256 << 10, 1 << 20));
+
+    /**
+     * Binds the port and starts to serve.
+     *
+     * @throws StartupException with exit code 4 if the address cannot be bound
+     */
+    public ClientListener(
+            HostPort listen,
+            ServerIdentity identity,
+            RequestHandler handler,
+            Authenticator authenticator,
+            ServerTls tls,
+            Meters meters) {
+        this(
+                listen,
+                identity,
+                handler,
+                tls,
+                new ListenerContext(
+                        authenticator,
+                        new Admission(),
+                        new LargeFrames(),
+                        new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
+                        new UnreadReplies(),
+                        new RefusedLogins(),
+                        meters,
+                        tls != ServerTls.OFF));
+    }
+
+    private ClientListener(
+            HostPort listen,
+            ServerIdentity identity,
+            RequestHandler handler,
+            ServerTls tls,
+            ListenerContext shared) {
+        super(
+                listen,
+                KIND,
+                shared.admission(),
+                (pipeline, place) -> {
+                    FrameDecoder decoder = new FrameDecoder(shared.large());
+                    pipeline.addLast(tls.clientHandler())
+                            .addLast(decoder)
+                            .addLast(
+                                    new ClientConnection(
+                                            identity, handler, shared, decoder, place));
+                });
+    }
+}

@@ -1,0 +1,133 @@
+package io.nextval.server.endpoint.binary;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.listener.LargeFrames;
+import io.nextval.server.endpoint.listener.MemoryPool;
+import io.nextval.server.endpoint.listener.UnreadReplies;
+import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Retry;
+import io.nextval.wire.WireException;
+import io.nextval.wire.codec.FrameCodec;
+
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Replies on their way to one channel. Whoever has an answer encodes it and leaves it here; the
+ * event loop is woken once for all that came meanwhile, and flushes once.
+ *
+ * <p>{@code scheduled} is lowered before the queue is drained, so a reply that is added during the
+ * drain is either seen by it or schedules the next one.
+ */
+final class Outbox {
+    private static final int REQUESTS_MAX = ServerLimits.REQUESTS_PER_CONNECTION.asInt();
+
+    private final ConcurrentLinkedQueue<ClientCall> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final AtomicInteger unanswered = new AtomicInteger();
+    private final Channel channel;
+    private final ClientInfo client;
+    private final LargeFrames large;
+    private final MemoryPool statements;
+    private final Meters meters;
+    private final UnreadReplies unread;
+    private final UnreadReplies.Reader reader;
+
+    Outbox(Channel channel, ClientInfo client, ListenerContext shared) {
+        this.channel = channel;
+        this.client = client;
+        this.large = shared.large();
+        this.statements = shared.statements();
+        this.meters = shared.meters();
+        this.unread = shared.unread();
+        this.reader = unread.new Reader(channel);
+    }
+
+    /**
+     * Counts a call until it is answered. On the event loop.
+     *
+     * @return false if there are too many without an answer; it is to be told so, not handled
+     */
+    boolean begin() {
+        return unanswered.incrementAndGet() <= REQUESTS_MAX;
+    }
+
+    ClientInfo client() {
+        return client;
+    }
+
+    /** Sends the answer to a call that was begun. Any thread. */
+    void reply(ClientCall call, int requestId, Frame frame) {
+        if (channel.isActive()) {
+            send(call, encode(requestId, frame));
+        } else {
+            call.end(meters, System.nanoTime());
+        }
+        unanswered.decrementAndGet();
+        if (call.statementBytes() != 0) {
+            statements.give(call.statementBytes());
+        }
+        if (call.held() != 0) {
+            large.give(call.held());
+        }
+    }
+
+    private void send(ClientCall call, byte[] encoded) {
+        if (encoded.length >= LargeFrames.LARGE_BYTES) {
+            unread.take(encoded.length);
+        }
+        call.setReply(encoded);
+        queue.add(call);
+        if (scheduled.compareAndSet(false, true)) {
+            channel.eventLoop().execute(this::drain);
+        }
+    }
+
+    private byte[] encode(int requestId, Frame frame) {
+        Frame sent = VersionAdapter.readable(client.version(), frame);
+        try {
+            return FrameCodec.encode(requestId, sent);
+        } catch (WireException e) {
+            return FrameCodec.encode(requestId, unsendable(e));
+        }
+    }
+
+    private static Failure unsendable(WireException e) {
+        return new Failure(
+                SqlState.PROGRAM_LIMIT,
+                Retry.NEVER,
+                "the answer cannot be sent: " + e.getMessage(),
+                "",
+                "Ask for fewer rows, for example with LIMIT.",
+                0);
+    }
+
+    private void drain() {
+        scheduled.set(false);
+        long now = System.nanoTime();
+        boolean any = false;
+        long largeBytes = 0;
+        for (ClientCall call = queue.poll(); call != null; call = queue.poll()) {
+            byte[] frame = call.reply();
+            var unused = channel.write(Unpooled.wrappedBuffer(frame), channel.voidPromise());
+            call.end(meters, now);
+            any = true;
+            if (frame.length >= LargeFrames.LARGE_BYTES) {
+                largeBytes += frame.length;
+            }
+        }
+        if (largeBytes != 0) {
+            unread.take(-largeBytes);
+        }
+        if (any) {
+            channel.flush();
+            reader.flushed();
+        }
+    }
+}

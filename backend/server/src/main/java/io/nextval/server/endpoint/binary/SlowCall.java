@@ -1,0 +1,122 @@
+package io.nextval.server.endpoint.binary;
+
+import io.nextval.server.monitoring.instruments.CallKind;
+import io.nextval.server.monitoring.instruments.CallOutcome;
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.server.monitoring.instruments.SlowCalls;
+import io.nextval.wire.Compile;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Next;
+import io.nextval.wire.NextByName;
+import io.nextval.wire.Prepare;
+import io.nextval.wire.Reserve;
+import io.nextval.wire.SetValue;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A call that took long, and where its time went. Immutable; the times are those of {@link
+ * System#nanoTime}.
+ *
+ * @param entry the entry of the log that it was in, null if it was in none
+ * @param answered when there was an answer
+ * @param written when that was on its way to the client
+ */
+record SlowCall(
+        Frame request,
+        CallKind kind,
+        CallOutcome outcome,
+        ClientInfo client,
+        long read,
+        @Nullable EntryTimes entry,
+        long answered,
+        long written) {
+    private static final int STATEMENT_CHARS = 200;
+    private static final int NAME_CHARS = 255;
+
+    /**
+     * How long it took, without what such a call waits for on purpose: setval and others answer
+     * only when drivers have used up their blocks.
+     */
+    long nanos() {
+        return written - read - waited();
+    }
+
+    private long waited() {
+        return entry == null ? 0 : answered - entry.applied();
+    }
+
+    /** In one line: what was asked, how long it took, where the time went, and who asked. */
+    String text(SlowCalls.Names names) {
+        StringBuilder line = new StringBuilder(160);
+        appendRequest(line, names);
+        line.append(", ").append(millis(written - read)).append(" ms");
+        if (outcome != CallOutcome.OK) {
+            line.append(", ").append(outcome.label());
+        }
+        // The texts of a statement are read before it is known what waits for the log.
+        line.append(kind == CallKind.SQL ? ": statement " : ": queue ");
+        if (entry == null) {
+            line.append(millis(answered - read));
+        } else {
+            line.append(millis(entry.handedOver() - read));
+            line.append(", log ").append(millis(entry.logNanos()));
+            line.append(", followers ").append(millis(entry.followersNanos()));
+            line.append(", apply ").append(millis(entry.applyNanos()));
+            if (millis(waited()) > 0) {
+                line.append(", outcome ").append(millis(waited()));
+            }
+        }
+        line.append(", reply ").append(millis(written - answered)).append("; user ");
+        LogText.append(line, client.user(), NAME_CHARS);
+        line.append(" from ").append(client.address());
+        if (!client.applicationName().isEmpty()) {
+            line.append(", application ");
+            LogText.append(line, client.applicationName(), NAME_CHARS);
+        }
+        return line.toString();
+    }
+
+    private static long millis(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nanos);
+    }
+
+    private void appendRequest(StringBuilder line, SlowCalls.Names names) {
+        if (request instanceof Next next) {
+            appendDraw(line, next.count(), names.of(next.group(), next.sequenceId()));
+        } else if (request instanceof NextByName next) {
+            appendDraw(line, next.count(), next.schema() + '.' + next.name());
+        } else if (request instanceof Reserve block) {
+            line.append("block of ").append(block.count()).append(" numbers of sequence ");
+            LogText.append(line, block.schema() + '.' + block.name(), 2 * NAME_CHARS);
+        } else if (request instanceof SetValue set) {
+            line.append("SETVAL of sequence ");
+            LogText.append(line, set.schema() + '.' + set.name(), 2 * NAME_CHARS);
+        } else if (request instanceof Execute execute) {
+            appendStatement(line, execute.sql());
+        } else if (request instanceof Compile compile) {
+            appendStatement(line, compile.sql());
+        } else if (request instanceof Prepare prepare) {
+            appendStatement(line, prepare.sql());
+        } else {
+            line.append(request.getClass().getSimpleName());
+        }
+    }
+
+    private static void appendDraw(StringBuilder line, long count, String sequence) {
+        line.append("NEXTVAL of ").append(count).append(count == 1 ? " number" : " numbers");
+        line.append(" of sequence ");
+        LogText.append(line, sequence, 2 * NAME_CHARS);
+    }
+
+    /** Up to the word PASSWORD, since what follows is none of the log's business. */
+    private static void appendStatement(StringBuilder line, String sql) {
+        int password = sql.toLowerCase(Locale.ROOT).indexOf("password");
+        LogText.append(line, password < 0 ? sql : sql.substring(0, password), STATEMENT_CHARS);
+    }
+}

@@ -1,0 +1,159 @@
+package io.nextval.server.endpoint.gateway;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.client.ClientException;
+import io.nextval.client.Clients;
+import io.nextval.client.settings.ChannelBindingMode;
+import io.nextval.client.settings.ClientSettings;
+import io.nextval.client.settings.Endpoint;
+import io.nextval.client.tls.TlsSettings;
+import io.nextval.jdbc.connection.ConnectionSettings;
+import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.jdbc.values.Errors;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Retry;
+
+import java.net.InetSocketAddress;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Opens connections to this node's own cluster for visitors, and has threads for what blocks. One
+ * for each node; any thread.
+ */
+public final class Gateway implements AutoCloseable {
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final int LOGIN_MILLIS = 6_000;
+    private static final int ANSWER_MILLIS = 1_500;
+
+    private final Endpoint own;
+    private final TlsSettings tls;
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(
+                    ServerLimits.GATEWAY_CALLS.asInt(),
+                    ServerLimits.GATEWAY_CALLS.asInt(),
+                    10,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(ServerLimits.GATEWAY_CALLS_WAITING.asInt()),
+                    new DefaultThreadFactory("gateway", true));
+
+    private final DrawCombiner drawCombiner = new DrawCombiner(threads);
+
+    /**
+     * Makes it; nothing is connected yet.
+     *
+     * @param clientPort where this node listens for clients, with the real port
+     */
+    public Gateway(HostPort clientPort, ServerTls tls) {
+        this.own = new Endpoint(reachable(clientPort), clientPort.port());
+        this.tls = tls.toCluster();
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /**
+     * Draws a number for a session, which is not kept waiting and has no thread for itself. The
+     * caller looks whether the session may draw, and tells it the number for currval.
+     */
+    public void draw(PendingDraw draw) {
+        drawCombiner.add(draw);
+    }
+
+    /** A node that listens everywhere is reached by itself at loopback. */
+    private static String reachable(HostPort address) {
+        InetSocketAddress bound = address.toSocketAddress();
+        return !bound.isUnresolved() && bound.getAddress().isAnyLocalAddress()
+                ? "localhost"
+                : address.host();
+    }
+
+    /**
+     * Opens a connection; blocks until a node has let the visitor in. It is light: all of a visitor
+     * share their sockets.
+     *
+     * @param application what the visitor calls his program; may be empty
+     * @param statementMillis how long a statement is tried, on any node, before it fails
+     * @throws SQLException as the driver's
+     */
+    public NextvalConnection open(GatewayUser gatewayUser, String application, long statementMillis)
+            throws SQLException {
+        String name = gatewayUser.user().userName();
+        ClientSettings settings =
+                new ClientSettings(
+                        List.of(own),
+                        null,
+                        gatewayUser.user().loggedIn() ? name : "",
+                        gatewayUser.password(),
+                        application,
+                        tls,
+                        ChannelBindingMode.PREFER,
+                        CONNECT_MILLIS,
+                        LOGIN_MILLIS,
+                        ANSWER_MILLIS,
+                        true);
+        try {
+            Clients.Lease lease =
+                    Clients.lease(settings, TimeUnit.MILLISECONDS.toNanos(statementMillis));
+            return new NextvalConnection(
+                    new ConnectionSettings(
+                            "jdbc:nextval://" + own,
+                            List.of("public"),
+                            name,
+                            application,
+                            0,
+                            TimeUnit.MILLISECONDS.toNanos(statementMillis)),
+                    lease.client(),
+                    lease::close);
+        } catch (ClientException e) {
+            throw Errors.of(e);
+        }
+    }
+
+    /**
+     * Runs work that may block, on a thread that is taken for just as long. The future fails with
+     * what the work throws; or with a SQLException of state 53000 if no thread had time for it
+     * within {@code waitMillis}, and then it is not run.
+     */
+    public <T> CompletableFuture<T> run(long waitMillis, Callable<T> work) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        long latest = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
+        try {
+            threads.execute(
+                    () -> {
+                        if (System.nanoTime() - latest > 0) {
+                            result.completeExceptionally(Errors.of(busy()));
+                            return;
+                        }
+                        try {
+                            result.complete(work.call());
+                        } catch (Throwable e) {
+                            result.completeExceptionally(e);
+                        }
+                    });
+        } catch (RejectedExecutionException e) {
+            result.completeExceptionally(Errors.of(busy()));
+        }
+        return result;
+    }
+
+    static ClientException busy() {
+        return new ClientException(
+                SqlState.INSUFFICIENT_RESOURCES,
+                Retry.SAFE,
+                "too many statements wait at this node; nothing was executed, try again soon");
+    }
+
+    /** What still runs is interrupted, which ends no call: connections are to be closed before. */
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

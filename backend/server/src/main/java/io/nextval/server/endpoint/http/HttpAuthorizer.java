@@ -1,0 +1,236 @@
+package io.nextval.server.endpoint.http;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.AttributeKey;
+import io.nextval.client.settings.Password;
+import io.nextval.server.config.Auth;
+import io.nextval.server.config.SecurityConfig;
+import io.nextval.server.endpoint.gateway.GatewayUser;
+import io.nextval.server.endpoint.listener.ClientAddresses;
+import io.nextval.server.monitoring.instruments.AuditLog;
+import io.nextval.server.monitoring.instruments.RefusedLogins;
+import io.nextval.server.security.auth.Authenticator;
+import io.nextval.server.security.auth.LoginConnection;
+import io.nextval.server.security.auth.LoginException;
+import io.nextval.server.security.auth.PasswordLogins;
+import io.nextval.server.security.auth.SessionUser;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/**
+ * Says who may see what the HTTP port shows beyond health, and who may call. On the port's event
+ * loop.
+ *
+ * <p>Bound to loopback it shows all to every request on the machine that sends no password. A page
+ * of somebody else in a browser there may send requests too, and could read the answers if it had
+ * the port's origin: by a name of its own that it lets point here. So the request must call this
+ * port by an address or as localhost. Bound beyond loopback, the port wants what the client port
+ * wants, over TLS.
+ *
+ * <p>Calls may change something, so they want what the client port wants on loopback too. And that
+ * page need not read an answer to do harm: none but the port's own may send them.
+ */
+final class HttpAuthorizer implements AutoCloseable {
+    /** The page's script sends it: its user gets no box to log in over a page that he reads. */
+    private static final String FROM_SCRIPT = "x-requested-with";
+
+    private static final AttributeKey<Boolean> AUDITED =
+            AttributeKey.valueOf(HttpAuthorizer.class, "audited");
+
+    private final boolean loopback;
+    private final SecurityConfig security;
+    private final Authenticator authenticator;
+    private final PasswordLogins passwords;
+    private final RefusedLogins refused = new RefusedLogins();
+
+    /**
+     * @param loopback whether only this machine reaches the port
+     */
+    HttpAuthorizer(boolean loopback, SecurityConfig security, Authenticator authenticator) {
+        this.loopback = loopback;
+        this.security = security;
+        this.authenticator = authenticator;
+        this.passwords = new PasswordLogins(authenticator);
+    }
+
+    /** The answer of {@code inside} for who asks, or why he does not get it. */
+    CompletableFuture<HttpReply> enter(
+            Channel channel,
+            HttpRequest request,
+            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+        HttpReply refusal = refusal(channel, request);
+        if (refusal != null) {
+            return refusal.now();
+        }
+        boolean open = loopback || authenticator.auth() == Auth.TRUST;
+        if (!request.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
+            return open ? inside.apply(SessionUser.nobody("")) : logIn(channel, request, inside);
+        }
+        // A password that is sent is checked, also where none is required. A right one does not
+        // replace a client certificate.
+        boolean certificate = !open && authenticator.auth() == Auth.CERT;
+        return byPassword(
+                ClientAddresses.connection(channel),
+                request.headers(),
+                certificate ? user -> logIn(channel, request, inside) : inside);
+    }
+
+    /** The same for a call. */
+    CompletableFuture<HttpReply> enterToCall(
+            Channel channel,
+            HttpRequest request,
+            Function<GatewayUser, CompletableFuture<HttpReply>> inside) {
+        HttpReply refusal = refusal(channel, request);
+        if (refusal != null) {
+            return refusal.now();
+        }
+        boolean changes =
+                !HttpMethod.GET.equals(request.method())
+                        && !HttpMethod.HEAD.equals(request.method());
+        LoginConnection from = ClientAddresses.connection(channel);
+        boolean login = authenticator.auth() != Auth.TRUST;
+        if (changes && CsrfCheck.sent(request.headers(), from.tls(), login)) {
+            return HttpReply.text(403, "web pages of others may not call this port").now();
+        }
+        Credentials given = Credentials.read(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+        if (!login) {
+            return authenticator
+                    .identify(from, given == null ? "" : given.user())
+                    .thenCompose(user -> inside.apply(new GatewayUser(user, Password.NONE)))
+                    .exceptionally(problem -> refusal(from, "", problem, 403));
+        }
+        Password password =
+                given == null || authenticator.auth() == Auth.CERT
+                        ? Password.NONE
+                        : Password.of(given.password());
+        return logIn(channel, request, user -> inside.apply(new GatewayUser(user, password)));
+    }
+
+    /** Why nobody gets in by this request, whoever it is; null if somebody may. */
+    private @Nullable HttpReply refusal(Channel channel, HttpRequest request) {
+        if (loopback) {
+            return HostHeader.names(request.headers().get(HttpHeaderNames.HOST))
+                    ? null
+                    : HttpReply.text(
+                            403,
+                            "ask by an IP address or as localhost: a name could be a trick of a"
+                                    + " web page");
+        } else if (security.insecure()) {
+            return null;
+        } else if (authenticator.auth() == Auth.TRUST) {
+            return HttpReply.text(
+                    403,
+                    "without a login there is only health here: set auth=scram, or"
+                            + " http=127.0.0.1:7652 to see more on the machine itself");
+        }
+        return ClientAddresses.connection(channel).tls() ? null : withoutTls(request);
+    }
+
+    private CompletableFuture<HttpReply> logIn(
+            Channel channel,
+            HttpRequest request,
+            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+        LoginConnection from = ClientAddresses.connection(channel);
+        return authenticator.auth() == Auth.CERT
+                ? byCertificate(channel, from, inside)
+                : byPassword(from, request.headers(), inside);
+    }
+
+    private HttpReply withoutTls(HttpRequest request) {
+        String host = request.headers().get(HttpHeaderNames.HOST);
+        if (security.tls().cert() == null) {
+            return HttpReply.text(
+                    403,
+                    "without TLS there is only health here: set tls_cert and tls_key, or"
+                            + " http=127.0.0.1:7652 to see more on the machine itself");
+        } else if (request.uri().equals("/") && HostHeader.plausible(host)) {
+            return HttpReply.text(307, "over TLS: https://" + host + "/")
+                    .with("Location", "https://" + host + "/");
+        }
+        return HttpReply.text(403, "without TLS there is only health here: ask with https://");
+    }
+
+    private CompletableFuture<HttpReply> byCertificate(
+            Channel channel,
+            LoginConnection from,
+            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+        return authenticator
+                .identify(from, "")
+                .thenCompose(
+                        user -> {
+                            if (channel.attr(AUDITED).getAndSet(true) == null) {
+                                audit(from, user.userName(), AuditLog.OK);
+                            }
+                            return inside.apply(user);
+                        })
+                .exceptionally(problem -> refusal(from, "", problem, 403));
+    }
+
+    private CompletableFuture<HttpReply> byPassword(
+            LoginConnection from,
+            HttpHeaders headers,
+            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+        boolean script = headers.contains(FROM_SCRIPT);
+        Credentials given = Credentials.read(headers.get(HttpHeaderNames.AUTHORIZATION));
+        if (given == null || headers.getAll(HttpHeaderNames.AUTHORIZATION).size() > 1) {
+            return challenge("this port wants a user and a password", script).now();
+        }
+        SessionUser remembered = passwords.remembered(given.user(), given.password());
+        if (remembered != null) {
+            return inside.apply(remembered);
+        }
+        return passwords
+                .check(from, given.user(), given.password())
+                .thenCompose(
+                        user -> {
+                            audit(from, user.userName(), AuditLog.OK);
+                            return inside.apply(user);
+                        })
+                .exceptionally(
+                        problem -> {
+                            HttpReply answer = refusal(from, given.user(), problem, 401);
+                            return answer.status() == 401
+                                    ? challenge("wrong user or password", script)
+                                    : answer;
+                        });
+    }
+
+    private static HttpReply challenge(String why, boolean script) {
+        HttpReply answer = HttpReply.text(401, why);
+        return script
+                ? answer
+                : answer.with("WWW-Authenticate", "Basic realm=\"Nextval\", charset=\"UTF-8\"");
+    }
+
+    private HttpReply refusal(LoginConnection from, String user, Throwable problem, int status) {
+        Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
+        if (cause instanceof LoginException login) {
+            if (login.undecided()) {
+                return HttpReply.text(503, login.text());
+            }
+            audit(from, user, login.sqlState() + " " + login.reason());
+            return HttpReply.text(status, login.text());
+        }
+        throw new CompletionException(cause);
+    }
+
+    private void audit(LoginConnection from, String user, String outcome) {
+        if (outcome.equals(AuditLog.OK) || refused.admit(from.network())) {
+            AuditLog.login(
+                    user, from.address(), "", from.tls() ? "http over tls" : "http", outcome);
+        }
+    }
+
+    @Override
+    public void close() {
+        passwords.close();
+    }
+}

@@ -1,0 +1,203 @@
+package io.nextval.server.endpoint.http;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.nextval.server.config.ServerLimits;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * The requests of one connection, one after the other: the next is read when the one before is
+ * answered. On the connection's event loop; answers may be made elsewhere.
+ */
+final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpExchanges.class);
+
+    /**
+     * Nothing but the port's own files is run or shown, by nobody else's page, and kept nowhere.
+     */
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+                    + " connect-src 'self'; base-uri 'none'; form-action 'none';"
+                    + " frame-ancestors 'none'";
+
+    /** Answers what has come as a whole. */
+    @FunctionalInterface
+    interface Answers {
+        /** Answers one request, whose body is empty unless it is a call. */
+        CompletableFuture<HttpReply> answer(Channel channel, HttpRequest head, String body);
+    }
+
+    private final HttpConnections connections;
+    private final Answers answers;
+    private @Nullable HttpRequest request;
+    private RequestBody body = new RequestBody(0);
+    private boolean ended;
+
+    HttpExchanges(HttpConnections connections, Answers answers) {
+        this.connections = connections;
+        this.answers = answers;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+        if (ended) {
+            return;
+        }
+        if (part.decoderResult().isFailure()) {
+            end(context, malformed(part.decoderResult().cause()));
+        } else if (part instanceof HttpRequest head) {
+            begin(context, head);
+        }
+        HttpRequest begun = request;
+        if (begun == null || ended) {
+            return;
+        }
+        if (part instanceof HttpContent content) {
+            if (!body.hasRoomFor(content.content().readableBytes())) {
+                end(context, tooMuch(begun));
+                return;
+            }
+            body.add(content.content());
+        }
+        if (part instanceof LastHttpContent) {
+            request = null;
+            context.channel().config().setAutoRead(false);
+            if (HttpCalls.at(begun)) {
+                connections.awaitCall(context.channel());
+            } else {
+                connections.awaitAnswer(context.channel());
+            }
+            answer(context, begun, body.text());
+        }
+    }
+
+    private static HttpReply malformed(Throwable cause) {
+        if (cause instanceof TooLongHttpLineException) {
+            return HttpReply.text(414, "the address is too long");
+        }
+        return cause instanceof TooLongHttpHeaderException
+                ? HttpReply.text(431, "the headers are too long")
+                : HttpReply.text(400, "this is no request of HTTP/1.1");
+    }
+
+    private void begin(ChannelHandlerContext context, HttpRequest head) {
+        boolean call = HttpCalls.at(head);
+        boolean reads =
+                HttpMethod.GET.equals(head.method()) || HttpMethod.HEAD.equals(head.method());
+        body = new RequestBody(call ? ServerLimits.HTTP_BODY_BYTES.value() : 0);
+        if (!call && !reads) {
+            end(
+                    context,
+                    HttpReply.text(405, "only GET: nothing is changed here")
+                            .with("Allow", "GET, HEAD"));
+        } else if (!body.hasRoomFor(HttpUtil.getContentLength(head, 0L))) {
+            end(context, tooMuch(head));
+        } else {
+            request = head;
+            if (HttpUtil.is100ContinueExpected(head)) {
+                var unused =
+                        context.writeAndFlush(
+                                new DefaultFullHttpResponse(
+                                        HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+            }
+        }
+    }
+
+    private static HttpReply tooMuch(HttpRequest head) {
+        return HttpCalls.at(head)
+                ? ProblemDetails.of(
+                        413,
+                        "a body has at most " + ServerLimits.HTTP_BODY_BYTES.value() + " bytes",
+                        "",
+                        "")
+                : HttpReply.text(413, "a GET has no body here");
+    }
+
+    private void answer(ChannelHandlerContext context, HttpRequest asked, String text) {
+        CompletableFuture<HttpReply> answer;
+        try {
+            answer = answers.answer(context.channel(), asked, text);
+        } catch (RuntimeException e) {
+            answer = CompletableFuture.failedFuture(e);
+        }
+        boolean stays =
+                HttpUtil.isKeepAlive(asked) && asked.protocolVersion().equals(HttpVersion.HTTP_1_1);
+        var unused =
+                answer.exceptionally(HttpExchanges::failed)
+                        .thenApply(made -> HttpCalls.at(asked) ? ProblemDetails.of(made) : made)
+                        .thenAccept(made -> send(context, made, stays));
+    }
+
+    private static HttpReply failed(Throwable problem) {
+        Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
+        if (cause instanceof RejectedExecutionException) {
+            return HttpReply.text(503, "this node is stopping");
+        }
+        LOG.warn("a request at the HTTP port could not be answered", problem);
+        return HttpReply.text(500, "this could not be answered; the node's log says why");
+    }
+
+    private void end(ChannelHandlerContext context, HttpReply answer) {
+        ended = true;
+        send(context, answer, false);
+    }
+
+    /** Any thread. */
+    private void send(ChannelHandlerContext context, HttpReply answer, boolean stays) {
+        DefaultFullHttpResponse response =
+                new DefaultFullHttpResponse(
+                        HttpVersion.HTTP_1_1,
+                        HttpResponseStatus.valueOf(answer.status()),
+                        Unpooled.wrappedBuffer(answer.body()));
+        HttpHeaders headers = response.headers();
+        headers.set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
+                .set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length)
+                .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
+                .set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
+                .set("cross-origin-resource-policy", "same-origin")
+                .set("referrer-policy", "no-referrer")
+                .set("x-content-type-options", "nosniff");
+        answer.headers().forEach(headers::set);
+        HttpUtil.setKeepAlive(response, stays);
+        var written = context.writeAndFlush(response);
+        if (stays) {
+            written.addListener(done -> next(context));
+        } else {
+            written.addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    private void next(ChannelHandlerContext context) {
+        connections.awaitNextRequest(context.channel());
+        context.channel().config().setAutoRead(true);
+    }
+
+    /** A connection that was reset, or TLS that failed. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        var unused = context.close();
+    }
+}

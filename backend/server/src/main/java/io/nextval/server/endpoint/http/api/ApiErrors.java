@@ -1,0 +1,123 @@
+package io.nextval.server.endpoint.http.api;
+
+import io.nextval.client.ClientException;
+import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.endpoint.http.ProblemDetails;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Retry;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Tells callers what went wrong with a statement, and by the status whether to retry. Stateless.
+ */
+final class ApiErrors {
+    private static final Logger LOG = LoggerFactory.getLogger(ApiErrors.class);
+
+    private static final Set<String> NAME_ERRORS =
+            Set.of(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    SqlState.UNDEFINED_SCHEMA,
+                    SqlState.SYNTAX_ERROR,
+                    SqlState.INVALID_NAME,
+                    SqlState.UNDEFINED_TABLE);
+
+    private ApiErrors() {}
+
+    /** Any other problem than a {@link SQLException} is the port's to tell. */
+    static HttpReply answer(Throwable problem, HttpCall call) {
+        if (problem instanceof SQLException error) {
+            return answer(error, call);
+        }
+        throw new CompletionException(problem);
+    }
+
+    private static HttpReply answer(SQLException error, HttpCall call) {
+        SqlErrorDetail parts = SqlErrorDetail.of(error);
+        String detail = joined(parts.message(), parts.detail());
+        String hint = parts.hint();
+        if (error.getCause() instanceof SqlException cause) {
+            detail = joined(cause.getMessage(), cause.detail());
+            hint = cause.hint();
+        }
+        Retry retry = error.getCause() instanceof ClientException e ? e.retry() : Retry.NEVER;
+        int status =
+                switch (retry) {
+                    case SAFE -> 503;
+                    case UNKNOWN -> 504;
+                    case NEVER -> status(parts.sqlState());
+                };
+        if (status == 500) {
+            LOG.warn("a call over HTTP failed", error);
+        }
+        return ProblemDetails.of(
+                status,
+                detail,
+                parts.sqlState(),
+                retry == Retry.UNKNOWN ? advice(call) : withDots(hint, parts.sqlState(), call));
+    }
+
+    /** Whoever names a sequence after a version does not think of a schema. */
+    private static String withDots(String hint, String sqlState, HttpCall call) {
+        String name = call.path().size() > 1 ? call.path().get(1) : "";
+        if (!name.contains(".")
+                || name.contains("\"")
+                || name.startsWith("public.")
+                || !NAME_ERRORS.contains(sqlState)) {
+            return hint;
+        }
+        String quoted =
+                "a dot separates schema and name; if it is part of the name, write %22"
+                        + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20")
+                        + "%22";
+        return hint.startsWith("did you mean") ? hint + " Otherwise, " + quoted : quoted;
+    }
+
+    /** What the parser says, as if a server had said it. */
+    static SQLException of(SqlException error) {
+        return new SQLException(error.getMessage(), error.sqlState(), error);
+    }
+
+    private static String joined(String message, String detail) {
+        return detail.isEmpty() ? message : message + "; " + detail;
+    }
+
+    /** What to do if nobody knows what came of it. */
+    private static String advice(HttpCall call) {
+        if (!call.method().equals("POST")) {
+            return "ask again, that is safe";
+        }
+        return IdempotencyKey.isIn(call)
+                ? "ask again with this key: it gets the same number"
+                : "ask again, and a number may be lost; with an Idempotency-Key header, none is";
+    }
+
+    private static int status(String sqlState) {
+        return switch (sqlState) {
+            case SqlState.UNDEFINED_TABLE, SqlState.UNDEFINED_SCHEMA -> 404;
+            case SqlState.SEQUENCE_EXHAUSTED,
+                    SqlState.DUPLICATE_TABLE,
+                    SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE ->
+                    409;
+            case SqlState.INSUFFICIENT_PRIVILEGE -> 403;
+            case SqlState.CANNOT_CONNECT_NOW, SqlState.UPGRADE_INCOMPLETE -> 503;
+            default ->
+                    switch (sqlState.substring(0, Math.min(2, sqlState.length()))) {
+                        case "08", "53" -> 503;
+                        case "28" -> 403;
+                        case "0A", "22", "25", "42", "54" -> 400;
+                        default -> 500;
+                    };
+        };
+    }
+}

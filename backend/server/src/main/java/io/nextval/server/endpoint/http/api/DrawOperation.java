@@ -1,0 +1,102 @@
+package io.nextval.server.endpoint.http.api;
+
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.endpoint.http.Json;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Draws numbers. Stateless. */
+final class DrawOperation {
+    private static final String COUNT = "count";
+
+    private DrawOperation() {}
+
+    static HttpReply from(Connection connection, String name, HttpCall call) throws SQLException {
+        Parameters parameters = new Parameters(call.parameters());
+        parameters.allow(List.of(IdempotencyKey.PARAMETER, COUNT));
+        String key = IdempotencyKey.of(call, parameters);
+        Long count = parameters.number(COUNT);
+        if (key != null && count != null) {
+            throw Parameters.invalid(
+                    "a key has one number: leave out count, or ask with more keys");
+        } else if (count != null && (count < 1 || count > ServerLimits.HTTP_COUNT.value())) {
+            throw Parameters.invalid("count is 1 to " + ServerLimits.HTTP_COUNT.value());
+        }
+        Json body = parameters.json();
+        Json json = AcceptHeader.json(call.header("accept")) ? body : null;
+        if (key != null) {
+            return of(connection, name, key, json);
+        }
+        List<Long> numbers = next(connection, name, count);
+        return json != null ? json(json, numbers, count == null, null) : text(numbers);
+    }
+
+    private static HttpReply of(Connection connection, String name, String key, @Nullable Json json)
+            throws SQLException {
+        try (PreparedStatement draw = connection.prepareStatement("SELECT number_for(?, ?)")) {
+            draw.setString(1, name);
+            draw.setString(2, key);
+            List<Long> number = numbers(draw);
+            SQLWarning warning = draw.getWarnings();
+            HttpReply answer = json != null ? json(json, number, true, warning) : text(number);
+            return warning == null
+                    ? answer
+                    : answer.with(WarningHeader.NAME, WarningHeader.of(warning));
+        }
+    }
+
+    private static List<Long> next(Connection connection, String name, @Nullable Long count)
+            throws SQLException {
+        String one = "SELECT nextval(?)";
+        String several = one + " FROM generate_series(1, ?)";
+        try (PreparedStatement draw = connection.prepareStatement(count == null ? one : several)) {
+            draw.setString(1, name);
+            if (count != null) {
+                draw.setLong(2, count);
+            }
+            return numbers(draw);
+        }
+    }
+
+    private static List<Long> numbers(PreparedStatement draw) throws SQLException {
+        List<Long> numbers = new ArrayList<>();
+        try (ResultSet rows = draw.executeQuery()) {
+            while (rows.next()) {
+                numbers.add(rows.getLong(1));
+            }
+        }
+        return numbers;
+    }
+
+    private static HttpReply text(List<Long> numbers) {
+        return HttpReply.text(
+                200, numbers.stream().map(String::valueOf).collect(Collectors.joining("\n")));
+    }
+
+    private static HttpReply json(
+            Json json, List<Long> numbers, boolean one, @Nullable SQLWarning warning) {
+        json.object(
+                () -> {
+                    if (one) {
+                        json.field("value", numbers.get(0));
+                    } else {
+                        json.array("values", numbers, Json::item);
+                    }
+                    if (warning != null) {
+                        json.field("warning", String.valueOf(warning.getMessage()));
+                    }
+                });
+        return HttpReply.ok(HttpReply.JSON, json + "\n");
+    }
+}

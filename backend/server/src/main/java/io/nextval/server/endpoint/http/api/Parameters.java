@@ -1,0 +1,83 @@
+package io.nextval.server.endpoint.http.api;
+
+import io.nextval.server.endpoint.http.Json;
+import io.nextval.server.text.NearestName;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The parameters of one call. What is wrong with them is an error 22023. */
+final class Parameters {
+    /** Every call has this one. */
+    static final String NUMBERS = "numbers";
+
+    private final Map<String, List<String>> given;
+
+    Parameters(Map<String, List<String>> given) {
+        this.given = given;
+    }
+
+    /** Refuses others than these: one that was passed over would be missed too late. */
+    void allow(Collection<String> ofCall) throws SQLDataException {
+        List<String> known = Stream.concat(ofCall.stream(), Stream.of(NUMBERS)).toList();
+        for (Map.Entry<String, List<String>> each : given.entrySet()) {
+            String name = each.getKey();
+            if (!known.contains(name)) {
+                throw invalid(
+                        "unknown parameter \""
+                                + name
+                                + "\""
+                                + NearestName.hint(name, known)
+                                + "; there are "
+                                + String.join(", ", known));
+            } else if (each.getValue().size() > 1) {
+                throw invalid(name + " is there more than once");
+            }
+        }
+    }
+
+    /** The text, null if it was not said. */
+    @Nullable String text(String name) {
+        List<String> values = given.get(name);
+        return values == null ? null : values.get(0);
+    }
+
+    /** The whole number, null if it was not said. */
+    @Nullable Long number(String name) throws SQLDataException {
+        String text = text(name);
+        try {
+            return text == null ? null : Long.valueOf(text);
+        } catch (NumberFormatException e) {
+            throw invalid(name + " is a whole number of at most 64 bits, and not \"" + text + '"');
+        }
+    }
+
+    /** True or false, null if it was not said. */
+    @Nullable Boolean flag(String name) throws SQLDataException {
+        String text = text(name);
+        if (text == null || text.equals("true") || text.equals("false")) {
+            return text == null ? null : Boolean.valueOf(text);
+        }
+        throw invalid(name + " is true or false, and not \"" + text + '"');
+    }
+
+    static SQLDataException invalid(String why) {
+        return new SQLDataException(why, SqlState.INVALID_PARAMETER_VALUE);
+    }
+
+    /** A writer for the response, as the parameter {@code numbers} asks for. */
+    Json json() throws SQLException {
+        String numbers = text(NUMBERS);
+        if (numbers != null && !numbers.equals("string") && !numbers.equals("number")) {
+            throw invalid("numbers is string or number, and not \"" + numbers + '"');
+        }
+        return new Json("string".equals(numbers));
+    }
+}

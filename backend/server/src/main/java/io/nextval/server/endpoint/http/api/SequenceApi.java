@@ -1,0 +1,139 @@
+package io.nextval.server.endpoint.http.api;
+
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.gateway.Gateway;
+import io.nextval.server.endpoint.http.HttpApi;
+import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.http.HttpPort;
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.endpoint.http.ProblemDetails;
+import io.nextval.sql.SqlState;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The calls about sequences. Asked by the HTTP port on its event loop; each call waits for the
+ * cluster on a thread of the gateway. Opened and closed by the node.
+ */
+public final class SequenceApi implements HttpApi, AutoCloseable {
+    private static final int CALLS_MAX = ServerLimits.HTTP_CALLS.asInt();
+
+    /** Together with a login and a statement, less than the port waits for an answer. */
+    private static final long WAIT_MILLIS = 5_000;
+
+    private static final long CLOSE_MILLIS = 2_000;
+
+    /** What the audit log calls these connections; another name would want sockets of its own. */
+    private static final String APPLICATION = "http";
+
+    private static final String SEQUENCES = "sequences";
+
+    private final Gateway gateway;
+    private final Semaphore calls = new Semaphore(CALLS_MAX);
+
+    private SequenceApi(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Answers calls at this port from now on, and shows what describes them. */
+    public static SequenceApi serve(HttpPort http, Gateway gateway) {
+        SequenceApi api = new SequenceApi(gateway);
+        http.serve(api);
+        HttpReply description = description();
+        http.show("/openapi.yaml", question -> description.now());
+        return api;
+    }
+
+    private static HttpReply description() {
+        try (InputStream in = SequenceApi.class.getResourceAsStream("openapi.yaml")) {
+            return HttpReply.ok("application/yaml", Objects.requireNonNull(in).readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** What a call does. */
+    @FunctionalInterface
+    private interface Work {
+        HttpReply on(Connection connection) throws SQLException;
+    }
+
+    @Override
+    public CompletableFuture<HttpReply> answer(HttpCall call) {
+        Map<String, Work> works = works(call);
+        if (works.isEmpty()) {
+            return ProblemDetails.of(404, "there is no such call", "", "/openapi.yaml has all")
+                    .now();
+        }
+        Work work = works.get(call.method().equals("HEAD") ? "GET" : call.method());
+        if (work == null) {
+            String allowed = String.join(", ", works.keySet());
+            return ProblemDetails.of(405, "this takes " + allowed, "", "")
+                    .with("Allow", allowed)
+                    .now();
+        }
+        if (!calls.tryAcquire()) {
+            return ProblemDetails.of(
+                            503,
+                            "too many calls are under way at this node",
+                            SqlState.INSUFFICIENT_RESOURCES,
+                            "try again soon, or ask another node")
+                    .now();
+        }
+        return gateway.run(WAIT_MILLIS, () -> done(call, work))
+                .exceptionally(problem -> ApiErrors.answer(problem, call))
+                .whenComplete((answer, problem) -> calls.release());
+    }
+
+    /** What can be done with what the path names, by method. */
+    private static Map<String, Work> works(HttpCall call) {
+        List<String> path = call.path();
+        Parameters parameters = new Parameters(call.parameters());
+        if (!path.get(0).equals(SEQUENCES)) {
+            return Map.of();
+        }
+        return switch (path.size()) {
+            case 1 -> Map.of("GET", connection -> SequenceQueries.list(connection, parameters));
+            case 2 ->
+                    Map.of(
+                            "GET",
+                            connection -> SequenceQueries.one(connection, path.get(1), parameters),
+                            "PUT",
+                            connection -> CreateOperation.of(connection, path.get(1), parameters));
+            case 3 ->
+                    path.get(2).equals("next")
+                            ? Map.of(
+                                    "POST",
+                                    connection -> DrawOperation.from(connection, path.get(1), call))
+                            : Map.of();
+            default -> Map.of();
+        };
+    }
+
+    private HttpReply done(HttpCall call, Work work) throws SQLException {
+        long millis = ServerLimits.HTTP_CALL_MILLIS.value();
+        try (Connection connection = gateway.open(call.gatewayUser(), APPLICATION, millis)) {
+            return work.on(connection);
+        }
+    }
+
+    /** Waits a moment for calls that are under way: their callers would not know the outcome. */
+    @Override
+    public void close() {
+        try {
+            var unused = calls.tryAcquire(CALLS_MAX, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.nextval.server.endpoint.http.api;
+
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.endpoint.http.Json;
+import io.nextval.sql.Parser;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.StatementText;
+import io.nextval.sql.statement.Show;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells what sequences there are, and how they are. Stateless. */
+final class SequenceQueries {
+    /** How many sequences a list has; the rest begins behind the last of them. */
+    static final int LIST_MAX = 1_000;
+
+    private static final String AFTER = "after";
+
+    private SequenceQueries() {}
+
+    static HttpReply one(Connection connection, String name, Parameters parameters)
+            throws SQLException {
+        parameters.allow(List.of());
+        Json json = parameters.json();
+        look(connection, name(name)).write(json);
+        return HttpReply.ok(HttpReply.JSON, json + "\n");
+    }
+
+    /** Fails with 42P01 if there is none, and says which was probably meant. */
+    static SequenceDescription look(Connection connection, QualifiedName name) throws SQLException {
+        String describe = StatementText.of(new Show(Show.What.DESCRIBE, name, null));
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(describe)) {
+            row.next();
+            return SequenceDescription.read(row);
+        }
+    }
+
+    /** The name of a sequence as people write it in SQL, with its schema. */
+    static QualifiedName name(String text) throws SQLException {
+        try {
+            QualifiedName name = Parser.sequenceName(text);
+            return name.schema() == null ? new QualifiedName("public", name.name()) : name;
+        } catch (SqlException e) {
+            throw ApiErrors.of(e);
+        }
+    }
+
+    static HttpReply list(Connection connection, Parameters parameters) throws SQLException {
+        parameters.allow(List.of(AFTER));
+        String after = parameters.text(AFTER);
+        List<SequenceDescription> found = new ArrayList<>();
+        String warning;
+        String sql =
+                "SELECT "
+                        + SequenceDescription.COLUMNS
+                        + " FROM nextval.sequences"
+                        + (after == null ? "" : " WHERE schema > ? OR schema = ? AND name > ?")
+                        + " ORDER BY schema, name LIMIT "
+                        + (LIST_MAX + 1);
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            if (after != null) {
+                QualifiedName last = name(after);
+                query.setString(1, last.schema());
+                query.setString(2, last.schema());
+                query.setString(3, last.name());
+            }
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    found.add(SequenceDescription.read(rows));
+                }
+            }
+            warning = text(query.getWarnings());
+        }
+        return list(found, warning, parameters);
+    }
+
+    private static String text(@Nullable SQLWarning warning) {
+        return warning == null ? "" : String.valueOf(warning.getMessage());
+    }
+
+    private static HttpReply list(
+            List<SequenceDescription> found, String warning, Parameters parameters)
+            throws SQLException {
+        boolean more = found.size() > LIST_MAX;
+        List<SequenceDescription> shown = more ? found.subList(0, LIST_MAX) : found;
+        Json json = parameters.json();
+        String numbers = parameters.text(Parameters.NUMBERS);
+        json.object(
+                () -> {
+                    json.array("sequences", shown, (item, look) -> look.write(item));
+                    if (more) {
+                        String last = shown.get(LIST_MAX - 1).name().toSql();
+                        json.field(
+                                "next",
+                                "/v1/sequences?after="
+                                        + URLEncoder.encode(last, StandardCharsets.UTF_8)
+                                        + (numbers == null ? "" : "&numbers=" + numbers));
+                    }
+                    if (!warning.isEmpty()) {
+                        json.field("warning", warning);
+                    }
+                });
+        return HttpReply.ok(HttpReply.JSON, json + "\n");
+    }
+}

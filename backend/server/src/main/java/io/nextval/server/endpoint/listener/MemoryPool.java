@@ -1,0 +1,38 @@
+package io.nextval.server.endpoint.listener;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A number of bytes that the connections of a port share. Any thread. */
+public final class MemoryPool {
+    /** Larger takers leave a quarter of the pool, so that they cannot keep usual requests out. */
+    private static final long SMALL_BYTES = 16 << 10;
+
+    private final long bytesMax;
+    private final AtomicLong taken = new AtomicLong();
+
+    public MemoryPool(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** False, with nothing taken, if there is not so much left. */
+    public boolean take(long bytes) {
+        return takeWithin(bytes, bytes <= SMALL_BYTES ? bytesMax : bytesMax / 4 * 3);
+    }
+
+    /** The same for something that may be larger than the pool: true unless the pool is empty. */
+    public boolean takeIfAnyLeft(long bytes) {
+        return takeWithin(bytes, bytesMax + bytes - 1);
+    }
+
+    private boolean takeWithin(long bytes, long limit) {
+        if (taken.addAndGet(bytes) <= limit) {
+            return true;
+        }
+        taken.addAndGet(-bytes);
+        return false;
+    }
+
+    public void give(long bytes) {
+        taken.addAndGet(-bytes);
+    }
+}

@@ -1,0 +1,353 @@
+package io.nextval.server.endpoint.postgres;
+
+import io.netty.channel.Channel;
+import io.nextval.client.ClientException;
+import io.nextval.client.PreparedProgram;
+import io.nextval.client.SequenceHandle;
+import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.jdbc.rows.Session;
+import io.nextval.jdbc.values.Errors;
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.gateway.Gateway;
+import io.nextval.server.endpoint.gateway.PendingDraw;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.program.SessionAction;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Callable;
+
+/**
+ * Answers a client that has logged in, one message after the other. On its event loop. {@link
+ * QueryFlow} knows what the messages about statements mean; this class orders them, and reports
+ * errors and the transaction status.
+ *
+ * <p>A message that may have to wait takes the turn: {@code busy} is true, messages gather, and
+ * nothing here is touched but by the work that has it. When that is done, the event loop gets the
+ * turn back and goes on. So there is no lock, and answers leave in the order of the questions.
+ */
+final class Conversation {
+    private static final Logger LOG = LoggerFactory.getLogger(Conversation.class);
+
+    /** Beyond so many that wait nothing more is read from the client. */
+    private static final int WAITING_MAX = 256;
+
+    /** What follows on the event loop. An exception is the error of the current message. */
+    interface Step {
+        void run() throws SQLException;
+    }
+
+    /** A step that takes a result. */
+    interface Next<T> {
+        void accept(T result) throws SQLException;
+    }
+
+    private final Channel channel;
+    private final Gateway gateway;
+    private final NextvalConnection connection;
+    private final Session session;
+    private final Output output;
+    private final StatementRun run;
+    private final ReportedParameters reportedParameters;
+    private final Deque<FrontendMessage> waiting = new ArrayDeque<>();
+    private final SessionMemory memory;
+    private final SessionObjects kept;
+    private final QueryFlow flow;
+
+    /** What the message takes that is being answered. */
+    private long answeredBytes;
+
+    private boolean busy;
+
+    /** Whether an error of the current message is followed by ReadyForQuery without a Sync. */
+    private boolean simple;
+
+    /** Where the current statement begins in the client's text, for the position of an error. */
+    private int offset;
+
+    /** After an error everything up to the next Sync is left out. */
+    private boolean skipping;
+
+    /** Whether the client waits for what was written: each flush is a system call, and wakes it. */
+    private boolean due;
+
+    private boolean failedTransaction;
+    private boolean settingsChanged;
+    private boolean ended;
+    private volatile @Nullable PendingDraw drawing;
+
+    Conversation(
+            Channel channel,
+            Gateway gateway,
+            NextvalConnection connection,
+            Output output,
+            ClientInfo client,
+            SessionMemory memory) {
+        this.channel = channel;
+        this.gateway = gateway;
+        this.connection = connection;
+        this.session = connection.session();
+        this.output = output;
+        this.run = new StatementRun(connection, output, client, memory);
+        this.memory = memory;
+        this.kept = new SessionObjects(memory);
+        this.reportedParameters = new ReportedParameters(session);
+        this.flow = new QueryFlow(this, connection, output, run, kept);
+    }
+
+    /** Tells the client what it is connected to, and that it may begin. */
+    void begin(int processId, byte[] secret) {
+        reportedParameters.all(output.buffer());
+        BackendWriter.backendKeyData(output.buffer(), processId, secret);
+        ready();
+        output.flush();
+    }
+
+    void receive(FrontendMessage message) {
+        if (ended) {
+            return;
+        } else if (!memory.messages().take(SessionMemory.bytesOf(message))) {
+            throw new MalformedException(SessionMemory.SQL_STATE, SessionMemory.NO_ROOM);
+        }
+        waiting.add(message);
+        proceed();
+        if (waiting.size() > WAITING_MAX) {
+            channel.config().setAutoRead(false);
+        }
+    }
+
+    /** Goes on if nothing runs and the client reads its answers. */
+    private void proceed() {
+        while (!busy && !ended && channel.isWritable()) {
+            if (output.isLarge()) {
+                output.flush(); // so that the answers to many short messages do not pile up
+                continue;
+            }
+            FrontendMessage next = waiting.poll();
+            memory.messages().give(answeredBytes);
+            answeredBytes = next == null ? 0 : SessionMemory.bytesOf(next);
+            if (next == null) {
+                break;
+            }
+            attempt(() -> answer(next));
+        }
+        if (!busy && due) {
+            due = false;
+            output.flush();
+        }
+        if (waiting.isEmpty() && !channel.config().isAutoRead()) {
+            channel.config().setAutoRead(true);
+        }
+    }
+
+    private void answer(FrontendMessage message) throws SQLException {
+        char invalid = message instanceof FrontendMessage.Invalid body ? body.type() : 0;
+        skipping &= !(message instanceof FrontendMessage.Sync || invalid == 'S');
+        simple =
+                message instanceof FrontendMessage.Query
+                        || message instanceof FrontendMessage.FunctionCall
+                        || invalid == 'Q'
+                        || invalid == 'S';
+        offset = 0;
+        if (message instanceof FrontendMessage.Sync) {
+            ready();
+        } else if (message instanceof FrontendMessage.Terminate) {
+            ended = true;
+            var unused = channel.close();
+        } else if (skipping || message instanceof FrontendMessage.CopyData) {
+            return;
+        } else if (message instanceof FrontendMessage.Query query) {
+            flow.query(query.text());
+        } else if (message instanceof FrontendMessage.Parse parse) {
+            flow.parse(parse);
+        } else if (message instanceof FrontendMessage.Bind bind) {
+            flow.bind(bind);
+        } else if (message instanceof FrontendMessage.Describe describe) {
+            flow.describe(describe);
+        } else if (message instanceof FrontendMessage.Execute execute) {
+            flow.execute(execute);
+        } else if (message instanceof FrontendMessage.Close close) {
+            flow.close(close);
+        } else if (message instanceof FrontendMessage.Flush) {
+            due = true;
+        } else if (message instanceof FrontendMessage.FunctionCall) {
+            throw ProtocolErrors.of(
+                    SqlState.POSTGRES_FEATURE_NOT_SUPPORTED,
+                    "the function call message is not supported",
+                    "call the function with SELECT",
+                    0);
+        } else if (message instanceof FrontendMessage.Invalid body) {
+            throw ProtocolErrors.of(body.sqlState(), body.reason());
+        } else {
+            throw new MalformedException("a message of the login came after it");
+        }
+    }
+
+    /** From here on, the position of an error counts from the start of this statement. */
+    void at(SqlText statement) {
+        offset = statement.start();
+    }
+
+    boolean inFailedTransaction() {
+        return failedTransaction;
+    }
+
+    /** Gives the turn to work that may block, and goes on with what comes of it. */
+    <T> void work(Callable<T> blocking, Next<T> next) {
+        busy = true;
+        var unused =
+                gateway.run(StartupHandshake.STATEMENT_MILLIS, blocking)
+                        .whenComplete(
+                                (result, problem) ->
+                                        resume(
+                                                problem == null
+                                                        ? () -> next.accept(result)
+                                                        : () -> fail(problem)));
+    }
+
+    /** Gives the turn to a draw of one number, which needs no thread. */
+    void draw(SequenceHandle sequence, Next<Long> next) {
+        PendingDraw draw =
+                new PendingDraw(
+                        sequence,
+                        StartupHandshake.STATEMENT_MILLIS,
+                        new PendingDraw.Taker() {
+                            @Override
+                            public void take(long value) {
+                                resume(() -> next.accept(value));
+                            }
+
+                            @Override
+                            public void fail(ClientException failure) {
+                                resume(() -> Conversation.this.fail(Errors.of(failure)));
+                            }
+                        });
+        busy = true;
+        drawing = draw;
+        gateway.draw(draw);
+    }
+
+    /** Goes on in a later task of the event loop, so that a long text does not fill the stack. */
+    void later(Step next) {
+        busy = true;
+        resume(next);
+    }
+
+    /** The turn comes back to the event loop. Any thread. */
+    private void resume(Step next) {
+        channel.eventLoop()
+                .execute(
+                        () -> {
+                            busy = false;
+                            drawing = null;
+                            if (ended) {
+                                release();
+                                return;
+                            }
+                            attempt(next);
+                            proceed();
+                        });
+    }
+
+    /** A failure is always answered, also a bug: the client waits. */
+    private void attempt(Step step) {
+        try {
+            step.run();
+        } catch (SQLException | RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    /** Applies what a statement did to the session to what is kept here. */
+    void follow(PreparedProgram program) {
+        for (SessionAction action : program.program().actions()) {
+            failedTransaction = false;
+            settingsChanged = true;
+            switch (action.kind()) {
+                case DISCARD_ALL -> {
+                    kept.closeNamedStatements();
+                    kept.closePortals();
+                }
+                case COMMIT, ROLLBACK -> kept.closePortals();
+                case SET -> reportedParameters.wasSet(action.name());
+                default -> {}
+            }
+        }
+    }
+
+    /** The error is sent at once: some clients send Sync only after they have read it. */
+    private void fail(Throwable problem) {
+        if (problem instanceof MalformedException malformed
+                && !malformed.sqlState().equals(MalformedException.BAD_TEXT)) {
+            channel.pipeline().fireExceptionCaught(malformed);
+            return;
+        }
+        if (!(problem instanceof SQLException || problem instanceof MalformedException)) {
+            LOG.error("a statement of {} failed", channel.remoteAddress(), problem);
+        }
+        failedTransaction |= session.inBlock();
+        BackendWriter.errorResponse(
+                output.buffer(), "ERROR", ProtocolErrors.detail(problem, offset));
+        due = true;
+        if (simple) {
+            ready();
+        } else {
+            skipping = true;
+        }
+    }
+
+    /** Outside a transaction block this ends the implicit transaction, and with it all portals. */
+    void ready() {
+        if (!session.inBlock()) {
+            kept.closePortals();
+        }
+        if (settingsChanged) {
+            settingsChanged = false;
+            reportedParameters.changes(output.buffer());
+        }
+        char status = failedTransaction ? 'E' : session.inBlock() ? 'T' : 'I';
+        BackendWriter.readyForQuery(output.buffer(), status);
+        due = true;
+    }
+
+    /** Stops the statement that runs, if one does. Any thread. */
+    void cancel() {
+        PendingDraw draw = drawing;
+        if (draw != null) {
+            draw.cancel();
+        }
+        try {
+            run.cancel();
+        } catch (SQLException e) {
+            // the connection has ended, and the statement with it
+        }
+    }
+
+    /** The client has read what was sent. */
+    void read() {
+        output.read();
+        proceed();
+    }
+
+    /** The client is gone. */
+    void end() {
+        ended = true;
+        cancel();
+        connection.close();
+        output.read();
+        if (!busy) {
+            release();
+        }
+    }
+
+    private void release() {
+        waiting.clear();
+        memory.close();
+        output.release();
+    }
+}

@@ -1,0 +1,128 @@
+package io.nextval.server.endpoint.postgres;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.listener.LargeFrames;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Cuts the bytes of a connection into messages. A length is checked before anything is buffered for
+ * it: small until the login is over; and a large message needs a share of the port's memory for
+ * such, and must be complete in time.
+ */
+final class FrontendDecoder extends ByteToMessageDecoder {
+    private static final int LENGTH_BYTES = Integer.BYTES;
+    private static final int BYTES_MAX = ServerLimits.POSTGRES_MESSAGE_BYTES.asInt();
+    private static final int LOGIN_BYTES_MAX = ServerLimits.HANDSHAKE_FRAME_BYTES.asInt();
+
+    private final LargeFrames large;
+    private boolean started;
+    private boolean discarding;
+    private int bytesMax = LOGIN_BYTES_MAX;
+
+    /** Bytes taken for a large message that is not complete yet, 0 for none. */
+    private int coming;
+
+    private @Nullable Future<?> deadline;
+
+    FrontendDecoder(LargeFrames large) {
+        this.large = large;
+    }
+
+    /** The StartupMessage has come: from here on each message has a type. */
+    void started() {
+        started = true;
+    }
+
+    /** Messages may be long. */
+    void loggedIn() {
+        bytesMax = BYTES_MAX;
+    }
+
+    /** From here on whatever comes is thrown away. */
+    void discard() {
+        discarding = true;
+        giveUp();
+    }
+
+    /** Whether more has come already than was handed on. */
+    boolean hasMore() {
+        return actualReadableBytes() > 0;
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        if (discarding) {
+            in.skipBytes(in.readableBytes());
+            return;
+        }
+        int head = started ? 1 + LENGTH_BYTES : LENGTH_BYTES;
+        if (in.readableBytes() < head) {
+            return;
+        }
+        int start = in.readerIndex();
+        int length = in.getInt(start + head - LENGTH_BYTES);
+        if (length < LENGTH_BYTES || length > bytesMax) {
+            throw new MalformedException(
+                    "a message of "
+                            + Integer.toUnsignedString(length)
+                            + " bytes is beyond the limit of "
+                            + bytesMax);
+        }
+        int end = head - LENGTH_BYTES + length;
+        if (length >= LargeFrames.LARGE_BYTES && coming == 0) {
+            expect(context, length);
+        }
+        if (in.readableBytes() < end) {
+            return;
+        }
+        giveUp();
+        char type = started ? (char) in.getByte(start) : 0;
+        ByteBuf body = in.slice(start + head, length - LENGTH_BYTES);
+        in.skipBytes(end);
+        out.add(started ? FrontendReader.read(type, body) : FrontendReader.first(body));
+    }
+
+    private void expect(ChannelHandlerContext context, int length) {
+        if (!large.take(length)) {
+            throw new MalformedException(
+                    SqlState.OUT_OF_MEMORY, "too many large messages are under way");
+        }
+        coming = length;
+        deadline =
+                context.executor()
+                        .schedule(
+                                () -> {
+                                    context.fireExceptionCaught(
+                                            new MalformedException(
+                                                    "a large message was not complete in time"));
+                                },
+                                ServerLimits.LARGE_FRAME_MILLIS.value(),
+                                TimeUnit.MILLISECONDS);
+    }
+
+    /** Nothing is awaited any more. */
+    private void giveUp() {
+        if (coming > 0) {
+            large.give(coming);
+            coming = 0;
+        }
+        if (deadline != null) {
+            deadline.cancel(false);
+            deadline = null;
+        }
+    }
+
+    @Override
+    protected void handlerRemoved0(ChannelHandlerContext context) {
+        giveUp();
+    }
+}

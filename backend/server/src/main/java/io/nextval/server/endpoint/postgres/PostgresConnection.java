@@ -1,0 +1,227 @@
+package io.nextval.server.endpoint.postgres;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandler;
+import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.jdbc.connection.NextvalConnection;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.gateway.GatewayUser;
+import io.nextval.server.endpoint.listener.Admission;
+import io.nextval.server.security.auth.LoginConnection;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One client's connection: the {@link StartupHandshake}, then the {@link Conversation}. Whatever is
+ * not the protocol ends this connection with a reason, and only this one. On its event loop.
+ */
+final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessage>
+        implements StartupHandshake.Exit {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresConnection.class);
+    private static final long LINGER_MILLIS = 500;
+    private static final int SECRET_BYTES = 4;
+    private static final int LONG_SECRET_BYTES = 32;
+    private static final int LONG_SECRETS_SINCE = FrontendReader.PROTOCOL_MAJOR << 16 | 2;
+
+    private final PortContext shared;
+    private final FrontendDecoder decoder;
+    private final Admission.Place place;
+    private final StartupHandshake startupHandshake;
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable Future<?> loginDeadline;
+    private @Nullable Conversation conversation;
+    private int number;
+    private boolean closing;
+
+    PostgresConnection(PortContext shared, FrontendDecoder decoder, Admission.Place place) {
+        this.shared = shared;
+        this.decoder = decoder;
+        this.place = place;
+        this.startupHandshake = new StartupHandshake(shared, decoder, this);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext added) {
+        context = added;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext active) {
+        loginDeadline =
+                active.executor()
+                        .schedule(
+                                () ->
+                                        refuse(
+                                                SqlState.PROTOCOL_VIOLATION,
+                                                "no login within the time for it"),
+                                ServerLimits.HANDSHAKE_MILLIS.value(),
+                                TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext reading, FrontendMessage message) {
+        if (closing) {
+            return;
+        }
+        Conversation talk = conversation;
+        String refusal = place.refusal();
+        if (talk != null) {
+            talk.receive(message);
+        } else if (refusal != null && message instanceof FrontendMessage.StartupMessage) {
+            refuse(SqlState.TOO_MANY_CONNECTIONS, refusal);
+        } else {
+            startupHandshake.receive(reading, message);
+        }
+    }
+
+    @Override
+    public void enter(
+            GatewayUser gatewayUser,
+            LoginConnection from,
+            int version,
+            StartupHandshake.Startup startup) {
+        ChannelHandlerContext on = context();
+        cancelDeadline();
+        place.loggedIn();
+        ClientInfo client =
+                new ClientInfo(version, gatewayUser.user(), startup.application(), from.address());
+        var unused =
+                shared.gateway()
+                        .run(
+                                ServerLimits.HANDSHAKE_MILLIS.value(),
+                                () -> SessionStart.open(shared.gateway(), gatewayUser, startup))
+                        .whenCompleteAsync(
+                                (opened, problem) -> {
+                                    if (closing && opened != null) {
+                                        opened.close();
+                                    } else if (opened != null) {
+                                        begin(opened, client);
+                                    } else {
+                                        refuse(ProtocolErrors.detail(problem, 0));
+                                    }
+                                },
+                                on.executor());
+    }
+
+    private void begin(NextvalConnection opened, ClientInfo client) {
+        ChannelHandlerContext on = context();
+        Conversation talk =
+                new Conversation(
+                        on.channel(),
+                        shared.gateway(),
+                        opened,
+                        new Output(on.channel(), shared.unread()),
+                        client,
+                        new SessionMemory(shared.messages(), shared.sessions(), shared.results()));
+        byte[] secret =
+                shared.running()
+                        .secret(
+                                client.version() >= LONG_SECRETS_SINCE
+                                        ? LONG_SECRET_BYTES
+                                        : SECRET_BYTES);
+        number = shared.running().add(talk, secret);
+        decoder.loggedIn();
+        conversation = talk;
+        talk.begin(number, secret);
+    }
+
+    @Override
+    public void refuse(String sqlState, String reason) {
+        refuse(new SqlErrorDetail(sqlState, reason, "", "", 0));
+    }
+
+    /**
+     * Says why, then closes. What the client still sends is thrown away for a moment first: closing
+     * on top of unread bytes would reset the connection and take the reason with it.
+     */
+    private void refuse(SqlErrorDetail reason) {
+        ChannelHandlerContext on = context();
+        if (closing) {
+            return;
+        }
+        closing = true;
+        startupHandshake.abandon();
+        decoder.discard();
+        LOG.debug("closing {}: {}", on.channel().remoteAddress(), reason.message());
+        ByteBuf out = on.alloc().buffer();
+        BackendWriter.errorResponse(out, "FATAL", reason);
+        var written = on.writeAndFlush(out);
+        if (on.channel() instanceof SocketChannel socket
+                && on.pipeline().get(SslHandler.class) == null) {
+            written.addListener(
+                    done -> {
+                        var unused = socket.shutdownOutput();
+                    });
+        }
+        var unused = on.executor().schedule(() -> close(on), LINGER_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private ChannelHandlerContext context() {
+        return Objects.requireNonNull(context, "not in a pipeline");
+    }
+
+    private static void close(ChannelHandlerContext context) {
+        var unused = context.close();
+    }
+
+    private void cancelDeadline() {
+        if (loginDeadline != null) {
+            loginDeadline.cancel(false);
+            loginDeadline = null;
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext changed) {
+        Conversation talk = conversation;
+        if (talk != null && changed.channel().isWritable()) {
+            talk.read();
+        }
+        changed.fireChannelWritabilityChanged();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext inactive) {
+        closing = true;
+        startupHandshake.abandon();
+        cancelDeadline();
+        Conversation talk = conversation;
+        if (talk != null) {
+            shared.running().remove(number);
+            talk.end();
+        }
+        long penance = startupHandshake.nanosUntilTold(System.nanoTime());
+        if (penance > 0) {
+            var unused = inactive.executor().schedule(place::leave, penance, TimeUnit.NANOSECONDS);
+        } else {
+            place.leave();
+        }
+        inactive.fireChannelInactive();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext failing, Throwable cause) {
+        Throwable reason = cause instanceof DecoderException ? cause.getCause() : cause;
+        if (reason instanceof MalformedException malformed && !closing) {
+            refuse(malformed.sqlState(), String.valueOf(malformed.getMessage()));
+        } else if (closing || reason instanceof IOException) {
+            close(failing);
+        } else {
+            LOG.error("closing {} after an error", failing.channel().remoteAddress(), cause);
+            close(failing);
+        }
+    }
+}

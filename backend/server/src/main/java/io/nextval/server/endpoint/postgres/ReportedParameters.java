@@ -1,0 +1,63 @@
+package io.nextval.server.endpoint.postgres;
+
+import io.netty.buffer.ByteBuf;
+import io.nextval.jdbc.rows.Session;
+import io.nextval.server.config.ServerVersion;
+import io.nextval.wire.program.SessionVariable;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** The variables that a client is told of, at first and when they change. */
+final class ReportedParameters {
+    /**
+     * Which PostgreSQL this stands for. Clients refuse one that is older than they know, and send
+     * what older ones lack to a newer one; psql warns of one that is newer than itself.
+     */
+    static final String POSTGRES_VERSION = "15.0";
+
+    private static final Map<String, SessionVariable> VARIABLES =
+            Map.of(
+                    "application_name", SessionVariable.APPLICATION_NAME,
+                    "client_encoding", SessionVariable.CLIENT_ENCODING,
+                    "DateStyle", SessionVariable.DATESTYLE,
+                    "default_transaction_read_only", SessionVariable.DEFAULT_TRANSACTION_READ_ONLY,
+                    "IntervalStyle", SessionVariable.INTERVALSTYLE,
+                    "server_encoding", SessionVariable.SERVER_ENCODING,
+                    "standard_conforming_strings", SessionVariable.STANDARD_CONFORMING_STRINGS,
+                    "TimeZone", SessionVariable.TIMEZONE);
+
+    private final Session session;
+    private final Map<String, String> told = new HashMap<>();
+
+    ReportedParameters(Session session) {
+        this.session = session;
+    }
+
+    void all(ByteBuf out) {
+        BackendWriter.parameterStatus(
+                out,
+                "server_version",
+                POSTGRES_VERSION + " (Nextval " + ServerVersion.current() + ")");
+        BackendWriter.parameterStatus(out, "integer_datetimes", "on");
+        BackendWriter.parameterStatus(out, "in_hot_standby", "off");
+        changes(out);
+    }
+
+    /** A client that asked for another encoding has to learn that it is still UTF8. */
+    void wasSet(String variable) {
+        if (variable.equals("client_encoding")) {
+            told.remove(variable);
+        }
+    }
+
+    void changes(ByteBuf out) {
+        VARIABLES.forEach(
+                (name, variable) -> {
+                    String value = session.value(variable);
+                    if (!value.equals(told.put(name, value))) {
+                        BackendWriter.parameterStatus(out, name, value);
+                    }
+                });
+    }
+}

@@ -1,0 +1,333 @@
+package io.nextval.server.execution;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.consensus.raft.FeatureGate;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.Proposal;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.endpoint.binary.RequestHandler;
+import io.nextval.server.execution.context.Actors;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.errors.NearestNames;
+import io.nextval.server.execution.statements.AnswerMessages;
+import io.nextval.server.execution.statements.CommandPlanner;
+import io.nextval.server.execution.statements.StatementRouter;
+import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
+import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.security.auth.SessionUser;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.threads.DaemonThreads;
+import io.nextval.sql.Parser;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Compile;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.GetTopology;
+import io.nextval.wire.Next;
+import io.nextval.wire.NextByName;
+import io.nextval.wire.Prepare;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Register;
+import io.nextval.wire.Reserve;
+import io.nextval.wire.SetValue;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Sends each request where it is answered: numbers straight to the proposer of their group, from
+ * the event loop; texts to a few threads that parse.
+ */
+public final class Dispatcher implements RequestHandler, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+    private static final int PARSERS = 2;
+    private static final long LOOK_MILLIS = 100;
+    private static final long SETTLED_MILLIS = 2_000;
+
+    /** A third of what a start costs, for nodes that live longer than those of tests. */
+    private static final boolean WARMS_UP =
+            Boolean.parseBoolean(System.getProperty("nextval.warmUp", "true"));
+
+    private static final long VALUES_MAX = ServerLimits.VALUES_PER_REQUEST.value();
+
+    private final ClusterView view;
+    private final PostCommitActions postCommitActions;
+    private final StatementRouter statements;
+    private final Actors actors;
+    private final Events events;
+    private final ThreadPoolExecutor parsers;
+
+    public Dispatcher(ClusterView view, ClusterStatusCollector clusterStatus, Events events) {
+        this.events = events;
+        this.view = view;
+        this.actors = new Actors(view);
+        this.parsers =
+                new ThreadPoolExecutor(
+                        PARSERS,
+                        PARSERS,
+                        1,
+                        TimeUnit.MINUTES,
+                        new ArrayBlockingQueue<>(ServerLimits.STATEMENTS_WAITING.asInt()),
+                        DaemonThreads.named("sql-parser"));
+        parsers.allowCoreThreadTimeOut(true);
+        NearestNames names = new NearestNames(view);
+        this.postCommitActions = new PostCommitActions(view, names);
+        this.statements = new StatementRouter(view, clusterStatus, names, parsers);
+        if (!view.config().embedded()) {
+            warmUpLater();
+        }
+    }
+
+    /**
+     * Some time after this node has caught up with leaders: whoever waits for the first numbers
+     * since all nodes were down needs every bit of the processor.
+     */
+    private void warmUpLater() {
+        boolean serves = view.replicas().stream().allMatch(GroupReplica::hasAppliedTerm);
+        CompletableFuture.delayedExecutor(
+                        serves ? SETTLED_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(serves ? this::warmUp : this::warmUpLater);
+    }
+
+    private void warmUp() {
+        try {
+            // A group waits while its snapshot begins, for long if the classes are still to come.
+            parsers.execute(() -> GroupState.empty(GroupState.CATALOG_GROUP).snapshot());
+            if (WARMS_UP) {
+                parsers.execute(Parser::warmUp);
+                statements.warmUp();
+            }
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the node closes before it was warm", e);
+        }
+    }
+
+    /** How many texts were parsed so far, and not found in the cache. */
+    long parses() {
+        return statements.parses();
+    }
+
+    @Override
+    public void handle(Frame request, int requestId, Replies replies) {
+        if (request instanceof Next r) {
+            Command.Ticketed next =
+                    new Command.Next(r.ticket(), r.sequenceId(), r.count(), r.atomic());
+            draw(r.group(), r.count(), next, requestId, replies);
+        } else if (request instanceof NextByName r) {
+            nextByName(r, requestId, replies);
+        } else if (request instanceof SetValue r) {
+            setValue(r, requestId, replies);
+        } else if (request instanceof Reserve r) {
+            reserve(r, requestId, replies);
+        } else if (request instanceof Register r) {
+            register(r, requestId, replies);
+        } else if (request instanceof GetTopology) {
+            replies.reply(requestId, view.topology());
+        } else if (request instanceof Compile r) {
+            parse(requestId, replies, () -> statements.compile(r, replies.client()));
+        } else if (request instanceof Prepare r) {
+            parse(requestId, replies, () -> statements.prepare(r, replies.client()));
+        } else if (request instanceof Execute r) {
+            execute(r, requestId, replies);
+        } else {
+            throw new IllegalStateException("no way for " + request.getClass().getSimpleName());
+        }
+    }
+
+    private void execute(Execute r, int requestId, Replies replies) {
+        StatementRouter.Outcome number = statements.numberFor(r, replies.client());
+        if (number == null) {
+            parse(requestId, replies, () -> statements.execute(r, replies.client()));
+        } else {
+            settle(number, requestId, replies);
+        }
+    }
+
+    private void register(Register r, int requestId, Replies replies) {
+        Command command;
+        try {
+            long userId = actors.of(replies.client().sessionUser()).userId();
+            command = new Command.RegisterClient(userId, r.clientId());
+        } catch (SqlException e) {
+            replies.reply(requestId, FailureFrames.of(e));
+            return;
+        }
+        propose(r.group(), command, AnswerMessages.NONE, requestId, replies);
+    }
+
+    private void nextByName(NextByName r, int requestId, Replies replies) {
+        Command.Ticketed command;
+        try {
+            command =
+                    new Command.NextByName(r.ticket(), r.schema(), r.name(), r.count(), r.atomic());
+        } catch (CommandFormatException e) {
+            replies.reply(requestId, badName(e));
+            return;
+        }
+        draw(r.group(), r.count(), command, requestId, replies);
+    }
+
+    /** Draws values, not too many at once: a user could take all there are, and leave none. */
+    private void draw(
+            int group, long count, Command.Ticketed command, int requestId, Replies replies) {
+        if (count > VALUES_MAX && !mayTakeAll(replies.client().sessionUser())) {
+            replies.reply(requestId, FailureFrames.tooManyValues(count, VALUES_MAX));
+        } else {
+            proposeAs(group, command, requestId, replies);
+        }
+    }
+
+    /** True for superusers: an import moves a sequence on by any distance in one step. */
+    private boolean mayTakeAll(SessionUser sessionUser) {
+        try {
+            return actors.of(sessionUser).unlimited();
+        } catch (SqlException e) {
+            return true; // the proposal is refused for the same reason, and says so
+        }
+    }
+
+    private void setValue(SetValue r, int requestId, Replies replies) {
+        Command.Ticketed command;
+        try {
+            command = new Command.SetValue(r.ticket(), r.schema(), r.name(), r.value(), r.called());
+        } catch (CommandFormatException e) {
+            replies.reply(requestId, badName(e));
+            return;
+        }
+        proposeAs(r.group(), command, requestId, replies);
+    }
+
+    /** A block may always be shorter than asked for. */
+    private void reserve(Reserve r, int requestId, Replies replies) {
+        Command.Ticketed command;
+        try {
+            command =
+                    new Command.Reserve(
+                            r.ticket(),
+                            r.schema(),
+                            r.name(),
+                            Math.min(r.count(), VALUES_MAX),
+                            view.config().blockValidityMillis());
+        } catch (CommandFormatException e) {
+            replies.reply(requestId, badName(e));
+            return;
+        }
+        proposeAs(r.group(), command, requestId, replies);
+    }
+
+    private static Failure badName(CommandFormatException e) {
+        return FailureFrames.of(SqlState.NAME_TOO_LONG, String.valueOf(e.getMessage()));
+    }
+
+    /** Proposes a command in the name of the connection's user, if one has logged in. */
+    private void proposeAs(int group, Command.Ticketed command, int requestId, Replies replies) {
+        SessionUser sessionUser = replies.client().sessionUser();
+        Command.Ticketed named = command;
+        if (sessionUser.loggedIn()) {
+            try {
+                named = CommandPlanner.by(actors.of(sessionUser), command);
+            } catch (SqlException e) {
+                replies.reply(requestId, FailureFrames.of(e));
+                return;
+            }
+        }
+        propose(group, named, AnswerMessages.NONE, requestId, replies);
+    }
+
+    private void settle(StatementRouter.Outcome outcome, int requestId, Replies replies) {
+        if (outcome instanceof StatementRouter.Answered answered) {
+            replies.reply(requestId, answered.frame());
+        } else if (outcome instanceof StatementRouter.Proposed proposed) {
+            propose(proposed.group(), proposed.command(), proposed.messages(), requestId, replies);
+        } else if (outcome instanceof StatementRouter.Noted noted) {
+            settle(noted.outcome(), requestId, noted.note().on(replies, events));
+        } else if (outcome instanceof StatementRouter.Shown shown) {
+            settle(shown.outcome(), requestId, shown.way().apply(replies));
+        } else if (outcome instanceof StatementRouter.Later later) {
+            var unused =
+                    later.outcome()
+                            .whenComplete(
+                                    (settled, problem) -> {
+                                        if (problem == null) {
+                                            answer(
+                                                    requestId,
+                                                    replies,
+                                                    () -> settle(settled, requestId, replies));
+                                        } else {
+                                            replies.reply(requestId, FailureFrames.of(problem));
+                                        }
+                                    });
+        }
+    }
+
+    private void propose(
+            int group, Command command, AnswerMessages messages, int requestId, Replies replies) {
+        GroupReplica replica = view.replica(group);
+        if (replica == null) {
+            replies.reply(requestId, new Redirect(RedirectReason.MOVED, group, ""));
+            return;
+        }
+        if (view.fullWithoutBudget()
+                && replica.leading()
+                && replica.lastKnown(state -> MemoryGate.grows(command, state))) {
+            replies.reply(requestId, FailureFrames.fullWithoutBudget());
+            return;
+        }
+        Proposal proposal =
+                new WireProposal(command, messages, replica, postCommitActions, replies, requestId);
+        FeatureGate kind = FeatureGate.of(command);
+        if (kind == null || !replica.leading()) {
+            replica.propose(proposal);
+            return;
+        }
+        // Nodes of older versions could not read it in their log.
+        var unused =
+                replica.allRead(command)
+                        .thenAccept(
+                                all -> {
+                                    if (all) {
+                                        replica.propose(proposal);
+                                    } else {
+                                        replies.reply(requestId, FailureFrames.unread(kind, group));
+                                    }
+                                });
+    }
+
+    /** Nobody else would notice what is thrown here, and the client would wait for nothing. */
+    private static void answer(int requestId, Replies replies, Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException | Error e) {
+            replies.reply(requestId, FailureFrames.of(e));
+        }
+    }
+
+    private void parse(int requestId, Replies replies, Supplier<StatementRouter.Outcome> work) {
+        try {
+            parsers.execute(
+                    () -> answer(requestId, replies, () -> settle(work.get(), requestId, replies)));
+        } catch (RejectedExecutionException e) {
+            replies.reply(
+                    requestId, FailureFrames.overloaded("too many statements wait to be parsed"));
+        }
+    }
+
+    @Override
+    public void close() {
+        parsers.shutdownNow();
+        statements.close();
+    }
+}

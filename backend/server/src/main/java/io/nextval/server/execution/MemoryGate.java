@@ -1,0 +1,47 @@
+package io.nextval.server.execution;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.view.SequenceInfo;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells which commands would grow a group's data. Stateless.
+ *
+ * <p>No budget can be written to the log while a node may be of an older version, and a dead node
+ * prolongs that for as long as it stays dead. Meanwhile a leader whose own heap is full keeps such
+ * commands out of the log. It answers as if it were overloaded, since it cannot tell whether an
+ * earlier attempt with the same ticket was applied.
+ */
+final class MemoryGate {
+    private MemoryGate() {}
+
+    /** Needs the state's lock; only for a node that is full. */
+    static boolean grows(Command command, GroupState state) {
+        if (command instanceof Command.As as) {
+            return grows(as.command(), state);
+        } else if (command instanceof Command.ForDatabase asked) {
+            return grows(asked.command(), state);
+        } else if (command instanceof Command.Next next) {
+            return keepsAccounts(state.sequenceInfo(next.sequenceId()));
+        } else if (command instanceof Command.NextByName next) {
+            return keepsAccounts(state.sequenceInfo(next.schema(), next.name()));
+        } else if (command instanceof Command.CreateSequence create) {
+            return state.sequenceInfo(create.schema(), create.name()) == null;
+        } else if (command instanceof Command.CommentSequence comment) {
+            return comment.comment() != null;
+        } else if (command instanceof Command.GrantOnSequence grant) {
+            return !grant.revoke();
+        } else if (command instanceof Command.BeginTask begin) {
+            return begin.task() instanceof Task.CreateSequences;
+        }
+        return command instanceof Command.AddKeys || command instanceof RestoreAccounts;
+    }
+
+    private static boolean keepsAccounts(@Nullable SequenceInfo sequence) {
+        return sequence != null && sequence.definition().accounts();
+    }
+}

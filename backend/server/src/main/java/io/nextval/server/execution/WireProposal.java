@@ -1,0 +1,223 @@
+package io.nextval.server.execution;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.consensus.raft.FeatureGate;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.consensus.raft.Proposal;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.statements.AnswerMessages;
+import io.nextval.server.execution.statements.CountedAnswer;
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.NoticeText;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Registered;
+import io.nextval.wire.Reserved;
+import io.nextval.wire.Result;
+import io.nextval.wire.Retry;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A client's request on its way through the log, and its answer on the way back. */
+final class WireProposal implements Proposal {
+    /** The first version of the wire protocol in which SetValue may be answered with a warning. */
+    private static final int WARNED_SETVAL_VERSION = 5;
+
+    private final Command command;
+    private final AnswerMessages messages;
+    private final GroupReplica replica;
+    private final PostCommitActions postCommitActions;
+    private final Replies replies;
+    private final int requestId;
+    private boolean waited;
+
+    WireProposal(
+            Command command,
+            AnswerMessages messages,
+            GroupReplica replica,
+            PostCommitActions postCommitActions,
+            Replies replies,
+            int requestId) {
+        this.command = command;
+        this.messages = messages;
+        this.replica = replica;
+        this.postCommitActions = postCommitActions;
+        this.replies = replies;
+        this.requestId = requestId;
+    }
+
+    @Override
+    public Command command() {
+        return command;
+    }
+
+    @Override
+    public void inEntry(EntryTimes entry) {
+        replies.inEntry(entry);
+    }
+
+    /** The group goes on whatever happens here, and the client is told. */
+    @Override
+    public void applied(Answer answer) {
+        try {
+            pass(answer);
+        } catch (RuntimeException | Error e) {
+            replies.reply(requestId, FailureFrames.of(e));
+        }
+    }
+
+    private void pass(Answer answer) {
+        if (answer instanceof Answer.Started started) {
+            await(postCommitActions.outcome(started), this::applied);
+        } else if (answer instanceof Answer.Held held) {
+            if (!postCommitActions.hold(held, replica, this::applied)) {
+                replies.reply(
+                        requestId, FailureFrames.unknown("too many answers wait for their time"));
+            }
+        } else if (answer instanceof Answer.Rejected rejected) {
+            refuse(rejected);
+        } else {
+            CompletableFuture<Answer> end = postCommitActions.end(command, answer);
+            if (end == null) {
+                tell(answer);
+            } else {
+                await(end, this::tell);
+            }
+        }
+    }
+
+    private void tell(Answer answer) {
+        replies.reply(requestId, frame(answer));
+    }
+
+    /** A retry of the ticket gets the same first answer, so that it waits for the same outcome. */
+    private void await(CompletableFuture<Answer> outcome, Consumer<Answer> then) {
+        var unused =
+                outcome.whenComplete(
+                        (answer, problem) -> {
+                            if (problem == null) {
+                                then.accept(answer);
+                            } else {
+                                noOutcome(problem);
+                            }
+                        });
+    }
+
+    private void noOutcome(Throwable problem) {
+        Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
+        if (cause instanceof GroupUnavailableException) {
+            unknown();
+        } else {
+            replies.reply(requestId, FailureFrames.of(problem));
+        }
+    }
+
+    private void refuse(Answer.Rejected rejected) {
+        Failure failure = failure(rejected);
+        CompletableFuture<Failure> hinted = postCommitActions.hinted(failure, command);
+        if (hinted == null) {
+            replies.reply(requestId, failure);
+        } else {
+            var unused =
+                    hinted.whenComplete(
+                            (better, problem) ->
+                                    replies.reply(requestId, problem == null ? better : failure));
+        }
+    }
+
+    private Frame frame(Answer answer) {
+        if (answer instanceof Answer.Granted g) {
+            return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap());
+        } else if (answer instanceof Answer.Warned w) {
+            boolean readable =
+                    command instanceof Command.NumberFor
+                            || replies.client().version() >= WARNED_SETVAL_VERSION;
+            return readable
+                    ? CountedAnswer.result(
+                            "value", w.value().first(), notices(List.of(w.warning())))
+                    : frame(w.value());
+        } else if (answer instanceof Answer.Reserved r) {
+            return new Reserved(
+                    r.sequenceId(),
+                    r.first(),
+                    r.count(),
+                    r.increment(),
+                    r.validMillis(),
+                    r.cache());
+        } else if (answer instanceof Answer.Registered r) {
+            return new Registered(r.registration());
+        } else if (answer instanceof Answer.Done d) {
+            return new Result(List.of(), List.of(), 0, notices(d.notices()));
+        } else if (answer instanceof Answer.Created c) {
+            return new Result(List.of(), List.of(), c.count(), List.of());
+        } else if (answer instanceof Answer.Rejected r) {
+            return failure(r);
+        } else if (answer instanceof Answer.Moved) {
+            return new Redirect(RedirectReason.MOVED, replica.group(), "");
+        } else if (answer instanceof Answer.Busy) {
+            return notReady();
+        } else if (answer instanceof Answer.Expired) {
+            return new Redirect(RedirectReason.EXPIRED, replica.group(), "");
+        }
+        return FailureFrames.of(new IllegalStateException("no frame for " + answer));
+    }
+
+    private Redirect notReady() {
+        return new Redirect(RedirectReason.NOT_READY, replica.group(), "");
+    }
+
+    private List<Notice> notices(List<NoticeText> texts) {
+        return Stream.concat(
+                        texts.stream().map(t -> new Notice(t.sqlState(), messages.of(t.message()))),
+                        messages.besides().stream())
+                .toList();
+    }
+
+    private Failure failure(Answer.Rejected r) {
+        String message = messages.of(r.message());
+        return new Failure(r.sqlState(), Retry.NEVER, message, r.detail(), r.hint(), 0);
+    }
+
+    /**
+     * While nobody leads, the client waits here: it would have to guess when to ask again. But not
+     * with what older nodes may not read, which is looked at before it is proposed.
+     */
+    @Override
+    public void notLeader() {
+        if (!waited && FeatureGate.of(command) == null) {
+            waited = true;
+            if (replica.awaitLeader(() -> replica.propose(this))) {
+                return;
+            }
+        }
+        replies.reply(
+                requestId,
+                new Redirect(RedirectReason.NOT_LEADER, replica.group(), replica.leaderHint()));
+    }
+
+    @Override
+    public void unknown() {
+        replies.reply(
+                requestId,
+                FailureFrames.unknown(
+                        "group " + replica.group() + " lost its leader before it answered"));
+    }
+
+    @Override
+    public void overloaded() {
+        replies.reply(
+                requestId,
+                FailureFrames.overloaded("too many requests wait for group " + replica.group()));
+    }
+}

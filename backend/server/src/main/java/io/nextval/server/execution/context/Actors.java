@@ -1,0 +1,57 @@
+package io.nextval.server.execution.context;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.security.auth.SessionUser;
+import io.nextval.server.state.view.UserInfo;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** Finds out, for each request, what the user of its connection is now. Any thread. */
+public final class Actors {
+    private final ClusterView view;
+
+    public Actors(ClusterView view) {
+        this.view = view;
+    }
+
+    /**
+     * As far as this node knows.
+     *
+     * @throws SqlException 28000 if the user was dropped since it logged in
+     */
+    public Actor of(SessionUser sessionUser) throws SqlException {
+        return sessionUser.loggedIn()
+                ? of(sessionUser, view.user(sessionUser.userId()))
+                : Actor.ANYBODY;
+    }
+
+    /** Among the users that the catalog named just now. */
+    public static Actor of(SessionUser sessionUser, List<UserInfo> users) throws SqlException {
+        if (!sessionUser.loggedIn()) {
+            return Actor.ANYBODY;
+        }
+        for (UserInfo user : users) {
+            if (user.id() == sessionUser.userId()) {
+                return of(sessionUser, user);
+            }
+        }
+        return of(sessionUser, (UserInfo) null);
+    }
+
+    private static Actor of(SessionUser sessionUser, @Nullable UserInfo user) throws SqlException {
+        if (user == null) {
+            throw new SqlException(
+                    SqlState.INVALID_AUTHORIZATION,
+                    "role \"" + sessionUser.userName() + "\" does not exist",
+                    "It was dropped after this connection had logged in.",
+                    "connect as another user",
+                    0);
+        }
+        return Actor.of(user.id(), user);
+    }
+}

@@ -1,0 +1,90 @@
+package io.nextval.server.execution.errors;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.query.SimilarName;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.text.NearestName;
+import io.nextval.sql.QualifiedName;
+import io.nextval.wire.Failure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Looks for the sequence that was probably meant by a name that does not exist. Names near each
+ * other may be in any group, so all are asked; a hint is not worth much waiting, so few look at a
+ * time and none for long. Any thread.
+ */
+public final class NearestNames {
+    private static final int LOOKING_MAX = 8;
+    private static final long LOOK_MILLIS_MAX = 1_000;
+
+    private final ClusterView view;
+    private final Semaphore looking = new Semaphore(LOOKING_MAX);
+
+    public NearestNames(ClusterView view) {
+        this.view = view;
+    }
+
+    /**
+     * The failure with a hint at the nearest name, or as it is if it has one, if none is near, or
+     * if that cannot be told now. Never fails.
+     */
+    public CompletableFuture<Failure> hinted(Failure failure, String schema, String name) {
+        if (!failure.hint().isEmpty() || !looking.tryAcquire()) {
+            return CompletableFuture.completedFuture(failure);
+        }
+        List<CompletableFuture<List<String>>> looks = new ArrayList<>();
+        for (GroupReplica replica : view.replicas()) {
+            if (replica.group() != GroupState.CATALOG_GROUP) {
+                looks.add(replica.read(state -> nearest(state, schema, name)));
+            }
+        }
+        return CompletableFuture.allOf(looks.toArray(CompletableFuture[]::new))
+                .orTimeout(LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .handle(
+                        (all, problem) -> {
+                            looking.release();
+                            return problem == null ? best(failure, schema, name, looks) : failure;
+                        });
+    }
+
+    private static List<String> nearest(GroupState state, String schema, String name) {
+        String near = state.nearestName(schema, name);
+        return near == null ? List.of() : List.of(near);
+    }
+
+    private static Failure best(
+            Failure failure,
+            String schema,
+            String name,
+            List<CompletableFuture<List<String>>> looks) {
+        TreeSet<String> found = new TreeSet<>();
+        looks.forEach(look -> found.addAll(look.join()));
+        if (found.isEmpty()) {
+            return failure;
+        }
+        String best = best(name, found);
+        QualifiedName meant = new QualifiedName(schema.equals("public") ? null : schema, best);
+        return Hints.with(failure, SimilarName.hint(meant, name));
+    }
+
+    /** Each group prefers the name in small letters, then in capitals; so do all together. */
+    private static String best(String name, SortedSet<String> found) {
+        String small = name.toLowerCase(Locale.ROOT);
+        String capitals = name.toUpperCase(Locale.ROOT);
+        if (found.contains(small)) {
+            return small;
+        }
+        return found.contains(capitals)
+                ? capitals
+                : NearestName.of(name, found).orElse(found.first());
+    }
+}

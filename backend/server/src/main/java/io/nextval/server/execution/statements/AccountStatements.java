@@ -1,0 +1,284 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.execution.context.PlanningContext;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AccountCall.Function;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.SequenceReference;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Program;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Ticket;
+import io.nextval.wire.program.ColumnSource;
+import io.nextval.wire.program.ProgramColumn;
+import io.nextval.wire.program.ProgramKind;
+import io.nextval.wire.program.RowSource;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Runs settle, void, forget and advance, which go through the log of the sequence's group, and
+ * settled, which any node answers from its copy when that has all that was done before. Any thread.
+ */
+final class AccountStatements {
+    private static final int READING = Privileges.USAGE | Privileges.SELECT;
+
+    private final ClusterView view;
+
+    AccountStatements(ClusterView view) {
+        this.view = view;
+    }
+
+    /** What a driver does with the call; it asks for the sequence's name if that is missing. */
+    static Program program(
+            AccountCall call, String sessionSchema, Map<Integer, String> names, Schemas schemas)
+            throws SqlException {
+        String[] types = new String[call.parameterCount()];
+        Arrays.fill(types, "text");
+        for (Expression number : call.numbers()) {
+            if (number instanceof Expression.Parameter parameter) {
+                types[parameter.index() - 1] = "int8";
+            }
+        }
+        boolean named =
+                !(call.sequence() instanceof SequenceReference.Argument argument)
+                        || names.containsKey(argument.parameter());
+        if (!named) {
+            int name = ((SequenceReference.Argument) call.sequence()).parameter();
+            return program(ProgramKind.ROWS, 0, types, List.of(name), List.of());
+        }
+        SequenceName sequence = sequence(call, sessionSchema, names, schemas);
+        return program(
+                call.function() == Function.SETTLED ? ProgramKind.QUERY : ProgramKind.COMMAND,
+                Slots.of(sequence.schema(), sequence.name()),
+                types,
+                List.of(),
+                List.of(new ProgramColumn(call.label(), "int8", new ColumnSource.Opaque())));
+    }
+
+    private static Program program(
+            ProgramKind kind,
+            int slot,
+            String[] types,
+            List<Integer> names,
+            List<ProgramColumn> columns) {
+        return new Program(
+                kind,
+                "SELECT",
+                slot,
+                List.of(types),
+                names,
+                columns,
+                List.of(),
+                RowSource.SINGLE,
+                List.of(),
+                List.of());
+    }
+
+    private static SequenceName sequence(
+            AccountCall call, String sessionSchema, Map<Integer, String> names, Schemas schemas)
+            throws SqlException {
+        QualifiedName name = SelectPlanner.name(call.sequence(), names);
+        String schema = schemas.of(name, sessionSchema, Schemas.Use.FUNCTION).name();
+        return new SequenceName(schema, name.name());
+    }
+
+    /**
+     * Runs the call.
+     *
+     * @throws SqlException 3F000 unknown schema, 42602 a bad name, 22004 a null, 22P02 no number,
+     *     54000 a reason that is too long
+     */
+    StatementRouter.Outcome outcome(AccountCall call, Execute request, PlanningContext context)
+            throws SqlException {
+        List<@Nullable Object> parameters = request.parameters();
+        SequenceName sequence =
+                sequence(
+                        call,
+                        request.schema(),
+                        ReferenceCheck.texts(parameters),
+                        context.schemas());
+        if (call.function() == Function.SETTLED) {
+            return new StatementRouter.Later(
+                    settled(call, sequence, context).thenApply(StatementRouter.Answered::new));
+        }
+        Ticket ticket = request.ticket();
+        if (ticket == null) {
+            return new StatementRouter.Answered(
+                    FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command needs a ticket"));
+        }
+        Command.Ticketed command;
+        try {
+            command = command(call, ticket, sequence, parameters);
+        } catch (CommandFormatException e) {
+            throw CommandPlanner.tooLarge(e);
+        }
+        int asked = call.numbers().size();
+        return new StatementRouter.Shown(
+                new StatementRouter.Proposed(
+                        request.group(),
+                        CommandPlanner.by(context.actor(), command),
+                        AnswerMessages.NONE),
+                new CountedAnswer(call.label(), call.function(), asked)::on);
+    }
+
+    private static Command.Ticketed command(
+            AccountCall call,
+            Ticket ticket,
+            SequenceName sequence,
+            List<@Nullable Object> parameters)
+            throws SqlException {
+        List<Long> numbers = new ArrayList<>(call.numbers().size());
+        for (Expression number : call.numbers()) {
+            numbers.add(number(value(number, parameters)));
+        }
+        if (call.function() == Function.FORGET) {
+            return new Command.ForgetNumbers(
+                    ticket, sequence.schema(), sequence.name(), numbers.get(0));
+        }
+        Expression reason = call.reason();
+        if (reason != null && value(reason, parameters).toString().isBlank()) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "the reason is empty",
+                    "",
+                    "Say why nothing has these numbers.",
+                    0);
+        }
+        if (call.function() == Function.ADVANCE) {
+            String why = reason == null ? "advance" : value(reason, parameters).toString();
+            return new Advance(ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
+        }
+        return new Command.EndNumbers(
+                ticket,
+                sequence.schema(),
+                sequence.name(),
+                numbers,
+                reason == null ? null : value(reason, parameters).toString());
+    }
+
+    private static Object value(Expression expression, List<@Nullable Object> parameters)
+            throws SqlException {
+        Object value;
+        if (expression instanceof Expression.Parameter parameter) {
+            if (parameter.index() > parameters.size()) {
+                throw new SqlException(
+                        SqlState.WRONG_PARAMETER_COUNT,
+                        "no value for parameter " + parameter.index(),
+                        "",
+                        "",
+                        0);
+            }
+            value = parameters.get(parameter.index() - 1);
+        } else {
+            value = ((Expression.Literal) expression).value();
+        }
+        if (value == null) {
+            throw new SqlException(
+                    SqlState.NULL_VALUE_NOT_ALLOWED,
+                    "a number or a reason is NULL",
+                    "Nothing was done.",
+                    "",
+                    0);
+        }
+        return value;
+    }
+
+    private static long number(Object value) throws SqlException {
+        try {
+            return value instanceof Long number
+                    ? number
+                    : new BigDecimal(value.toString().strip()).longValueExact();
+        } catch (ArithmeticException | NumberFormatException e) {
+            throw new SqlException(
+                    SqlState.INVALID_TEXT,
+                    "invalid input syntax for type bigint: \"" + value + '"',
+                    "",
+                    "",
+                    0);
+        }
+    }
+
+    /**
+     * @param last the account of the number {@code settled}
+     */
+    private record Found(SequenceInfo info, @Nullable Long settled, @Nullable Account last) {
+        static Found of(GroupState state, SequenceInfo info) {
+            Long settled = state.settled(info.id());
+            return new Found(
+                    info, settled, settled == null ? null : state.account(info.id(), settled));
+        }
+
+        /** Says so if the answer is the end of a skipped range, and not a number that was drawn. */
+        List<Notice> notices() {
+            return last == null || last.span() == null
+                    ? List.of()
+                    : List.of(
+                            new Notice(
+                                    SqlState.SUCCESSFUL_COMPLETION,
+                                    "numbers "
+                                            + last.number()
+                                            + " to "
+                                            + last.last()
+                                            + " were skipped: "
+                                            + last.reason()));
+        }
+    }
+
+    private CompletableFuture<Frame> settled(
+            AccountCall call, SequenceName name, PlanningContext context) {
+        int slot = Slots.of(name.schema(), name.name());
+        int group = ReferenceCheck.group(view.topology().slots(), slot);
+        GroupReplica replica = view.replica(group);
+        if (replica == null) {
+            return CompletableFuture.completedFuture(
+                    new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
+        }
+        return replica.read(
+                        state -> {
+                            SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
+                            return info == null ? null : Found.of(state, info);
+                        })
+                .thenApply(
+                        found -> {
+                            if (found == null) {
+                                return FailureFrames.of(
+                                        SqlState.UNDEFINED_TABLE,
+                                        "relation \"" + name.display() + "\" does not exist");
+                            } else if (!context.actor().may(READING, found.info())) {
+                                return FailureFrames.of(PermissionErrors.sequence(name.name()));
+                            }
+                            return found.info().definition().accounts()
+                                    ? CountedAnswer.result(
+                                            call.label(), found.settled(), found.notices())
+                                    : CountedAnswer.noAccounts(name);
+                        });
+    }
+}

@@ -1,0 +1,105 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.Statement;
+import io.nextval.wire.Notice;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How a client is told what became of its statement. The groups know neither sessions nor schemas,
+ * so their messages name a sequence by its schema, unless that is {@code public}; the client is
+ * told the name as it wrote it, or that there is no such schema. DROP, and what only passes over a
+ * sequence, say no schema, as in PostgreSQL. Immutable.
+ */
+public final class AnswerMessages {
+    /** For requests that are not texts: what a group says is passed on. */
+    public static final AnswerMessages NONE = new AnswerMessages(Map.of(), List.of());
+
+    private static final String PUBLIC = "public";
+
+    private final Map<String, String> words;
+    private final List<Notice> besides;
+
+    private AnswerMessages(Map<String, String> words, List<Notice> besides) {
+        this.words = words;
+        this.besides = besides;
+    }
+
+    /**
+     * @param sessionSchema where names without a schema stand
+     */
+    static AnswerMessages of(Statement asked, String sessionSchema, Schemas schemas) {
+        Statement statement = CommandPlanner.bare(asked);
+        Map<String, String> words = new LinkedHashMap<>();
+        if (statement instanceof AlterSequence alter) {
+            String shown = alter.ifExists() ? alter.name().name() : shown(alter.name());
+            put(words, alter.name(), sessionSchema, shown);
+        } else if (statement instanceof CommentOnSequence comment) {
+            put(words, comment.name(), sessionSchema, shown(comment.name()));
+        } else if (statement instanceof DropSequence drop) {
+            for (QualifiedName name : drop.names()) {
+                if (schemas.has(name)) {
+                    put(words, name, sessionSchema, name.name());
+                } else {
+                    words.put("sequence \"" + shown(name) + '"', "schema \"" + name.schema() + '"');
+                }
+            }
+        }
+        return new AnswerMessages(words, List.of());
+    }
+
+    /** For a statement about one sequence. */
+    static AnswerMessages of(QualifiedName name, String sessionSchema) {
+        Map<String, String> words = new LinkedHashMap<>();
+        put(words, name, sessionSchema, shown(name));
+        return new AnswerMessages(words, List.of());
+    }
+
+    /** For a statement about several sequences. */
+    static AnswerMessages of(List<QualifiedName> names, String sessionSchema) {
+        Map<String, String> words = new LinkedHashMap<>();
+        names.forEach(name -> put(words, name, sessionSchema, shown(name)));
+        return new AnswerMessages(words, List.of());
+    }
+
+    /** The same, and a notice that goes with success. */
+    AnswerMessages and(Notice notice) {
+        return new AnswerMessages(words, List.of(notice));
+    }
+
+    /** What a client is told of success, besides what a group says. */
+    public List<Notice> besides() {
+        return besides;
+    }
+
+    private static void put(
+            Map<String, String> words, QualifiedName name, String sessionSchema, String shown) {
+        String schema = Schemas.nameOf(name, sessionSchema);
+        String told = schema.equals(PUBLIC) ? name.name() : schema + '.' + name.name();
+        words.putIfAbsent('"' + told + '"', '"' + shown + '"');
+    }
+
+    /** A name as messages show it, without quotes. */
+    static String shown(QualifiedName name) {
+        return name.schema() == null ? name.name() : name.schema() + '.' + name.name();
+    }
+
+    /** The message for the client. */
+    public String of(String message) {
+        for (Map.Entry<String, String> word : words.entrySet()) {
+            int at = message.indexOf(word.getKey());
+            if (at >= 0) {
+                int end = at + word.getKey().length();
+                return message.substring(0, at) + word.getValue() + message.substring(end);
+            }
+        }
+        return message;
+    }
+}

@@ -1,0 +1,158 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.state.Slots;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.Reading;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.Explain;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.SelectItem;
+import io.nextval.sql.statement.SequenceReference;
+import io.nextval.sql.statement.Show;
+import io.nextval.sql.statement.Statement;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds out which sequence a name in backticks means. In MariaDB {@code `ORDERS`} and {@code
+ * ORDERS} are one name, so it is the one in lower case; but a sequence that has exactly the written
+ * name is meant if it is the only one of the two. If there are both it is an error: the same text
+ * would draw from another sequence once the second was made. Any thread.
+ */
+final class BacktickNames {
+
+    private final ClusterView view;
+    private final Executor parsers;
+
+    /**
+     * @param parsers where to go on once it is known
+     */
+    BacktickNames(ClusterView view, Executor parsers) {
+        this.view = view;
+        this.parsers = parsers;
+    }
+
+    /** Goes on with the statement that is meant, at once if there is no choice. */
+    StatementRouter.Outcome meant(
+            Reading reading, String schema, Function<Statement, StatementRouter.Outcome> next) {
+        Statement folded = reading.folded();
+        if (folded == null) {
+            return next.apply(reading.statement());
+        }
+        List<Choice> choices = new ArrayList<>();
+        List<QualifiedName> written = names(reading.statement());
+        List<QualifiedName> lower = names(folded);
+        for (int i = 0; i < written.size(); i++) {
+            if (!written.get(i).equals(lower.get(i))) {
+                CompletableFuture<Boolean> exact = exists(written.get(i), schema);
+                CompletableFuture<Boolean> other = exists(lower.get(i), schema);
+                if (exact == null || other == null) {
+                    return new StatementRouter.Answered(
+                            new Redirect(RedirectReason.NOT_READY, 0, ""));
+                }
+                choices.add(new Choice(written.get(i), lower.get(i), exact, other));
+            }
+        }
+        if (choices.isEmpty()) {
+            return next.apply(reading.statement());
+        }
+        CompletableFuture<?>[] all =
+                choices.stream()
+                        .flatMap(choice -> Stream.of(choice.isWritten(), choice.isLower()))
+                        .toArray(CompletableFuture[]::new);
+        return new StatementRouter.Later(
+                CompletableFuture.allOf(all)
+                        .thenApplyAsync(done -> chosen(reading, folded, choices, next), parsers));
+    }
+
+    private record Choice(
+            QualifiedName written,
+            QualifiedName lower,
+            CompletableFuture<Boolean> isWritten,
+            CompletableFuture<Boolean> isLower) {}
+
+    private static StatementRouter.Outcome chosen(
+            Reading reading,
+            Statement folded,
+            List<Choice> choices,
+            Function<Statement, StatementRouter.Outcome> next) {
+        boolean exact = false;
+        for (Choice choice : choices) {
+            exact |= choice.isWritten().join();
+            if (choice.isWritten().join() && choice.isLower().join()) {
+                String names = choice.written().toSql() + " and " + choice.lower().toSql();
+                return new StatementRouter.Answered(
+                        FailureFrames.of(
+                                new SqlException(
+                                        SqlState.AMBIGUOUS_ALIAS,
+                                        "a name in backticks is ambiguous: there are " + names,
+                                        "",
+                                        "write the one that is meant without backticks",
+                                        0)));
+            }
+        }
+        return next.apply(exact ? reading.statement() : folded);
+    }
+
+    /** Asks whether a sequence exists; null if the group that could tell is not known yet. */
+    private @Nullable CompletableFuture<Boolean> exists(QualifiedName name, String schema) {
+        String in = Schemas.nameOf(name, schema);
+        int group = ReferenceCheck.group(view.topology().slots(), Slots.of(in, name.name()));
+        GroupReplica owner = view.replica(group);
+        return owner == null
+                ? null
+                : owner.read(state -> state.sequenceInfo(in, name.name()) != null);
+    }
+
+    /** The sequences that a statement names, in its order. */
+    private static List<QualifiedName> names(Statement statement) {
+        if (statement instanceof CreateSequence create) {
+            return List.of(create.name());
+        } else if (statement instanceof AlterSequence alter) {
+            return List.of(alter.name());
+        } else if (statement instanceof AlterSequenceOwner alter) {
+            return List.of(alter.name());
+        } else if (statement instanceof CommentOnSequence comment) {
+            return List.of(comment.name());
+        } else if (statement instanceof DropSequence drop) {
+            return drop.names();
+        } else if (statement instanceof Grant grant) {
+            return grant.target() instanceof Grant.Sequences several ? several.names() : List.of();
+        } else if (statement instanceof Show show) {
+            return show.name() == null ? List.of() : List.of(show.name());
+        } else if (statement instanceof Explain explain) {
+            return names(explain.statement());
+        }
+        List<QualifiedName> names = new ArrayList<>();
+        if (statement instanceof Select select) {
+            for (SelectItem item : select.items()) {
+                Expression expression = SelectPlanner.uncast(item.expression());
+                if (SelectPlanner.reference(expression) instanceof SequenceReference.Named named) {
+                    names.add(named.name());
+                }
+            }
+        }
+        return names;
+    }
+}

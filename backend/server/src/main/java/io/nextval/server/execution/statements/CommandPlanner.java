@@ -1,0 +1,238 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetQuota;
+import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
+import io.nextval.server.execution.context.PlanningContext;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.AlterSequenceQuota;
+import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.CreateSchema;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.DropSchema;
+import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.Statement;
+import io.nextval.sql.statement.UseSequence;
+import io.nextval.wire.Ticket;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes commands for the log of statements. Stateless. */
+public final class CommandPlanner {
+
+    private CommandPlanner() {}
+
+    /** True for a statement that changes something, and so goes through the log. */
+    static boolean isCommand(Statement statement) {
+        return statement instanceof CreateSequence
+                || statement instanceof AlterSequence
+                || statement instanceof DropSequence
+                || statement instanceof CommentOnSequence
+                || statement instanceof AddKeys
+                || statement instanceof AddAccounts
+                || statement instanceof AlterSequenceQuota
+                || statement instanceof CreateSchema
+                || statement instanceof DropSchema
+                || statement instanceof ForDatabase
+                || statement instanceof UseSequence
+                || UserStatements.takes(statement)
+                || ClusterStatements.takes(statement);
+    }
+
+    /**
+     * The group that commands go to, and the user they act for.
+     *
+     * @param group the group that they are proposed to
+     */
+    record Planned(int group, Actor actor) {
+        StatementRouter.Proposed proposed(Command.Ticketed command) {
+            return proposed(command, AnswerMessages.NONE);
+        }
+
+        StatementRouter.Proposed proposed(Command.Ticketed command, AnswerMessages messages) {
+            return new StatementRouter.Proposed(group, by(actor, command), messages);
+        }
+    }
+
+    /**
+     * The command in the name of the user it acts for. What a superuser does to numbers needs no
+     * name, since nothing is checked or owned then.
+     */
+    public static Command.Ticketed by(Actor actor, Command.Ticketed command) {
+        if (actor.userId() == Actor.NOBODY || (actor.superuser() && ofNumbers(command))) {
+            return command;
+        }
+        return new Command.As(actor.userId(), actor.superuser(), command);
+    }
+
+    private static boolean ofNumbers(Command.Ticketed command) {
+        return command instanceof Command.Next
+                || command instanceof Command.NextByName
+                || command instanceof Command.SetValue
+                || command instanceof Command.UseSequence
+                || command instanceof Command.Reserve;
+    }
+
+    /**
+     * The user that a statement acts for. The owner of a schema drops a sequence in it as a
+     * superuser does, whoever owns that; the sequence's group does not know the schema's owner. Of
+     * several sequences the catalog sees to this.
+     */
+    static Actor actor(Statement asked, String sessionSchema, PlanningContext context) {
+        Actor actor = context.actor();
+        Statement statement = bare(asked);
+        return !actor.unlimited()
+                        && statement instanceof DropSequence drop
+                        && drop.names().size() == 1
+                        && context.schemas()
+                                .owns(actor, Schemas.nameOf(drop.names().get(0), sessionSchema))
+                ? new Actor(actor.userId(), true)
+                : actor;
+    }
+
+    /** The statement without the database that it is made for. */
+    static Statement bare(Statement statement) {
+        return statement instanceof ForDatabase of ? of.statement() : statement;
+    }
+
+    /** An error for a command that the log cannot carry. */
+    static SqlException tooLarge(CommandFormatException e) {
+        return new SqlException(SqlState.PROGRAM_LIMIT, String.valueOf(e.getMessage()), "", "", 0);
+    }
+
+    /**
+     * The command of a statement for which {@link #isCommand} holds, and that neither {@link
+     * UserStatements} nor {@link ClusterStatements} takes.
+     *
+     * @param sessionSchema where names without a schema stand
+     * @throws SqlException 3F000 unknown schema, 22023 bad options, 42501 not allowed
+     * @throws CommandFormatException if it is more than fits
+     */
+    static Command.Ticketed of(
+            Statement statement, Ticket ticket, String sessionSchema, PlanningContext context)
+            throws SqlException {
+        Schemas schemas = context.schemas();
+        if (statement instanceof CreateSequence create) {
+            SchemaInfo schema = schemas.of(create.name(), sessionSchema, Schemas.Use.CREATE);
+            if (!context.actor().may(Privileges.CREATE, schema)) {
+                throw PermissionErrors.schema(schema.name());
+            }
+            return new Command.CreateSequence(
+                    ticket,
+                    schema.name(),
+                    create.name().name(),
+                    create.options().resolve(),
+                    create.ifNotExists(),
+                    schema.id());
+        } else if (statement instanceof AlterSequence alter) {
+            AlterSequence.Restart restart = alter.restart();
+            return new Command.AlterSequence(
+                    ticket,
+                    schema(
+                            alter.name(),
+                            alter.ifExists(),
+                            sessionSchema,
+                            schemas,
+                            Schemas.Use.ALTER),
+                    alter.name().name(),
+                    alter.ifExists(),
+                    alter.options(),
+                    restart != null,
+                    restart == null ? null : restart.value());
+        } else if (statement instanceof DropSequence drop) {
+            return drop(drop, ticket, sessionSchema, schemas);
+        } else if (statement instanceof CommentOnSequence comment) {
+            return new Command.CommentSequence(
+                    ticket,
+                    schemas.of(comment.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    comment.name().name(),
+                    comment.comment());
+        } else if (statement instanceof AddKeys add) {
+            return new Command.AddKeys(
+                    ticket,
+                    Schemas.nameOf(add.name(), sessionSchema),
+                    add.name().name(),
+                    add.packed());
+        } else if (statement instanceof AddAccounts add) {
+            return new RestoreAccounts(
+                    ticket,
+                    schemas.of(add.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    add.name().name(),
+                    add.packed());
+        } else if (statement instanceof AlterSequenceQuota quota) {
+            return new SetQuota(
+                    ticket,
+                    schemas.of(quota.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    quota.name().name(),
+                    quota.keys(),
+                    quota.accounts());
+        } else if (statement instanceof ForDatabase of) {
+            return new Command.ForDatabase(
+                    of.database(), of(of.statement(), ticket, sessionSchema, context));
+        } else if (statement instanceof UseSequence use) {
+            String schema = schemas.of(use.name(), sessionSchema, Schemas.Use.FUNCTION).name();
+            String name = use.name().name();
+            Long value = use.value();
+            return value == null
+                    ? new Command.UseSequence(ticket, schema, name, use.database())
+                    : new Command.ForDatabase(
+                            use.database(),
+                            new Command.SetValue(ticket, schema, name, value, use.called()));
+        } else if (statement instanceof CreateSchema create) {
+            if (!context.actor().unlimited()) {
+                throw PermissionErrors.database(StatementRouter.DATABASE);
+            }
+            Schemas.checkNew(create.name());
+            return new Command.CreateSchema(ticket, create.name(), create.ifNotExists());
+        }
+        DropSchema drop = (DropSchema) statement;
+        for (String name : drop.names()) {
+            Schemas.checkDroppable(name);
+        }
+        return new Command.BeginTask(
+                ticket, new Task.DropSchemas(drop.names(), drop.ifExists(), drop.cascade()));
+    }
+
+    private static Command.Ticketed drop(
+            DropSequence drop, Ticket ticket, String sessionSchema, Schemas schemas)
+            throws SqlException {
+        List<Target> targets = new ArrayList<>(drop.names().size());
+        for (QualifiedName name : drop.names()) {
+            String schema = schema(name, drop.ifExists(), sessionSchema, schemas, Schemas.Use.DROP);
+            targets.add(new Target(schema, name.name()));
+        }
+        if (targets.size() == 1) {
+            Target only = targets.get(0);
+            return new Command.DropSequence(ticket, only.schema(), only.name(), drop.ifExists());
+        }
+        return new Command.BeginTask(ticket, new Task.DropSequences(targets, drop.ifExists()));
+    }
+
+    /** With IF EXISTS, a schema that is missing only means that the sequence is missing. */
+    static String schema(
+            QualifiedName name,
+            boolean ifExists,
+            String sessionSchema,
+            Schemas schemas,
+            Schemas.Use use)
+            throws SqlException {
+        return ifExists
+                ? Schemas.nameOf(name, sessionSchema)
+                : schemas.of(name, sessionSchema, use).name();
+    }
+}

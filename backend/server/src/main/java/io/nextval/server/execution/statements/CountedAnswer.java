@@ -1,0 +1,88 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AccountCall.Function;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Result;
+import io.nextval.wire.Retry;
+import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * How many numbers were settled, made void or forgotten, as a row; and a notice if some were
+ * before. Immutable.
+ *
+ * @param label of the column
+ * @param asked how many numbers were named
+ */
+public record CountedAnswer(String label, Function function, int asked) {
+
+    /** The way back for the answer, which passes by here. */
+    Replies on(Replies replies) {
+        return new Replies() {
+            @Override
+            public void reply(int requestId, Frame frame) {
+                replies.reply(requestId, shown(frame));
+            }
+
+            @Override
+            public void inEntry(EntryTimes entry) {
+                replies.inEntry(entry);
+            }
+
+            @Override
+            public ClientInfo client() {
+                return replies.client();
+            }
+        };
+    }
+
+    /** Of advance, the value is the sequence's last one, and NULL if it has none yet. */
+    private Frame shown(Frame frame) {
+        if (frame instanceof Granted granted) {
+            return result(granted.first());
+        }
+        return frame instanceof Result done ? result(label, null, done.notices()) : frame;
+    }
+
+    private Result result(long count) {
+        if (function == Function.FORGET || function == Function.ADVANCE || count == asked) {
+            return result(label, count, List.of());
+        }
+        String state = function == Function.VOID ? "void" : "settled";
+        String text =
+                asked == 1
+                        ? "the number was " + state + " already"
+                        : "not open any more: " + (asked - count) + " of the " + asked + " numbers";
+        return result(label, count, List.of(new Notice(SqlState.SUCCESSFUL_COMPLETION, text)));
+    }
+
+    public static Result result(String label, @Nullable Long value, List<Notice> notices) {
+        List<@Nullable Object> row = Collections.singletonList(value);
+        return new Result(List.of(new ResultColumn(label, "int8")), List.of(row), -1, notices);
+    }
+
+    static Failure noAccounts(SequenceName name) {
+        Answer.Rejected refusal = Refusals.noAccounts(name);
+        return new Failure(
+                refusal.sqlState(),
+                Retry.NEVER,
+                refusal.message(),
+                refusal.detail(),
+                refusal.hint(),
+                0);
+    }
+}

@@ -1,0 +1,118 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.NewSequence;
+import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskCodec;
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.execution.context.PlanningContext;
+import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.sql.Parser;
+import io.nextval.sql.Reading;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Result;
+import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The statements of an {@link Execute#EACH}: one task of the catalog for all of them, see {@link
+ * Task.CreateSequences}. Whatever is not a plain CREATE SEQUENCE that can succeed ends the row, and
+ * is left to the client, which sends it as any other statement. Immutable.
+ *
+ * @param statements those in front of the first one that is something else
+ */
+record CreateSequenceBatch(List<CreateSequence> statements) {
+    /** Reads the texts. */
+    static CreateSequenceBatch of(List<@Nullable Object> texts) {
+        List<CreateSequence> statements = new ArrayList<>();
+        for (Object text : texts) {
+            CreateSequence create = text instanceof String sql ? plain(sql) : null;
+            if (create == null || statements.size() == CommandLimits.TASK_NAMES_MAX) {
+                break;
+            }
+            statements.add(create);
+        }
+        return new CreateSequenceBatch(statements);
+    }
+
+    private static @Nullable CreateSequence plain(String sql) {
+        try {
+            Reading reading = Parser.read(sql);
+            return reading.statement() instanceof CreateSequence create
+                            && reading.folded() == null
+                            && reading.notices().isEmpty()
+                    ? create
+                    : null;
+        } catch (SqlException e) {
+            return null; // the client is told when it sends this one alone
+        }
+    }
+
+    StatementRouter.Outcome outcome(
+            Execute request, Ticket ticket, PlanningContext context, ClientInfo client) {
+        List<NewSequence> sequences = new ArrayList<>();
+        int bytes = 0;
+        for (CreateSequence statement : statements) {
+            NewSequence sequence = sequence(statement, ticket, request.schema(), context);
+            if (sequence == null) {
+                break;
+            }
+            bytes += TaskCodec.bytes(sequence);
+            if (bytes > CommandLimits.TASK_BYTES_MAX) {
+                break;
+            }
+            sequences.add(sequence);
+        }
+        if (sequences.isEmpty()) {
+            return new StatementRouter.Answered(new Result(List.of(), List.of(), 0, List.of()));
+        }
+        Task task = new Task.CreateSequences(context.actor().userId(), sequences);
+        return new StatementRouter.Noted(
+                new CommandPlanner.Planned(request.group(), context.actor())
+                        .proposed(new Command.BeginTask(ticket, task)),
+                new Note(statements, request.schema(), client));
+    }
+
+    private static @Nullable NewSequence sequence(
+            CreateSequence statement, Ticket ticket, String schema, PlanningContext context) {
+        try {
+            Command.CreateSequence create =
+                    (Command.CreateSequence) CommandPlanner.of(statement, ticket, schema, context);
+            return new NewSequence(
+                    new Target(create.schema(), create.name()),
+                    create.schemaId(),
+                    create.definition());
+        } catch (SqlException | CommandFormatException e) {
+            return null; // as above
+        }
+    }
+
+    /** Writes down each of those that were created. */
+    private record Note(List<CreateSequence> statements, String schema, ClientInfo client)
+            implements OutcomeListener {
+        @Override
+        public Replies on(Replies replies, Events events) {
+            return new ObservedReplies(replies, frame -> noted(frame, events));
+        }
+
+        private Frame noted(Frame frame, Events events) {
+            if (frame instanceof Result result) {
+                for (CreateSequence done : statements.subList(0, (int) result.updateCount())) {
+                    StatementAudit.of(done, schema, client).done(events);
+                }
+            }
+            return frame;
+        }
+    }
+}

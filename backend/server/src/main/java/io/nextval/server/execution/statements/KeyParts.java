@@ -1,0 +1,71 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.view.DumpedKeys;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Result;
+import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs {@code SHOW KEYS PART n}, which a dump asks for n from 0 on until there is none. */
+final class KeyParts {
+    static final List<ResultColumn> COLUMNS =
+            List.of(
+                    new ResultColumn("schema", "text"),
+                    new ResultColumn("name", "text"),
+                    new ResultColumn("keys", "text"));
+
+    private final ClusterView view;
+
+    KeyParts(ClusterView view) {
+        this.view = view;
+    }
+
+    CompletableFuture<Frame> read(long part, Actor actor) {
+        if (!actor.unlimited()) {
+            return CompletableFuture.completedFuture(
+                    FailureFrames.of(
+                            SqlState.INSUFFICIENT_PRIVILEGE,
+                            "only superusers may read what a dump has"));
+        } else if (part < 0 || part >= DumpedKeys.PARTS) {
+            return CompletableFuture.completedFuture(
+                    FailureFrames.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "there are parts 0 to " + (DumpedKeys.PARTS - 1)));
+        }
+        CompletableFuture<List<DumpedKeys>> all = CompletableFuture.completedFuture(List.of());
+        for (GroupReplica replica : view.replicas()) {
+            if (replica.group() != GroupState.CATALOG_GROUP) {
+                all =
+                        all.thenCombine(
+                                replica.read(state -> state.dumpedKeys((int) part)),
+                                KeyParts::joined);
+            }
+        }
+        return all.thenApply(KeyParts::rows);
+    }
+
+    private static List<DumpedKeys> joined(List<DumpedKeys> some, List<DumpedKeys> more) {
+        List<DumpedKeys> all = new ArrayList<>(some);
+        all.addAll(more);
+        return all;
+    }
+
+    private static Frame rows(List<DumpedKeys> keys) {
+        List<List<@Nullable Object>> rows = new ArrayList<>(keys.size());
+        for (DumpedKeys each : keys) {
+            rows.add(List.of(each.sequence().schema(), each.sequence().name(), each.packed()));
+        }
+        return new Result(COLUMNS, rows, -1, List.of());
+    }
+}

@@ -1,0 +1,184 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.execution.context.Actors;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.StateLimits;
+import io.nextval.sql.KeyText;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.RowSource.LimitedRow;
+import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.SequenceReference;
+import io.nextval.sql.statement.Statement;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Program;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+import io.nextval.wire.SequenceRef;
+import io.nextval.wire.program.ColumnSource;
+import io.nextval.wire.program.ProgramColumn;
+import io.nextval.wire.program.ProgramKind;
+import io.nextval.wire.program.RowSource;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs {@code SELECT number_for('s', 'key')}. Any thread; never waits.
+ *
+ * <p>To a driver it is a query, which it may send as often as it likes: the key sees to it that
+ * there is one number. A driver that knows no better tries one node after the other until it finds
+ * the leader; others go there by the program's slot.
+ */
+final class NumberForStatement {
+
+    private final ClusterView view;
+    private final Actors actors;
+
+    NumberForStatement(ClusterView view) {
+        this.view = view;
+        this.actors = new Actors(view);
+    }
+
+    /** The number that a statement asks for; null if it is another statement. */
+    static Expression.@Nullable NumberFor in(@Nullable Statement statement) {
+        return statement instanceof Select select
+                        && select.items().size() == 1
+                        && SelectPlanner.uncast(select.items().get(0).expression())
+                                instanceof Expression.NumberFor number
+                ? number
+                : null;
+    }
+
+    /**
+     * @param names values of the parameters that name a sequence
+     */
+    static Program plan(
+            Select select,
+            Expression.NumberFor number,
+            String sessionSchema,
+            Map<Integer, String> names,
+            Schemas schemas)
+            throws SqlException {
+        String[] types = new String[select.parameterCount()];
+        Arrays.fill(types, "text");
+        for (Expression key = number.key();
+                key instanceof Expression.Cast cast;
+                key = cast.operand()) {
+            if (cast.operand() instanceof Expression.Parameter parameter) {
+                types[parameter.index() - 1] = cast.typeName();
+            }
+        }
+        if (select.rows() instanceof LimitedRow limited) {
+            types[limited.parameter() - 1] = "int8";
+        }
+        List<Integer> wanted = SelectPlanner.nameParameters(select);
+        if (!names.keySet().containsAll(wanted)) {
+            return program(0, types, wanted, List.of(), List.of());
+        } else if (SelectPlanner.isLimitedToNothing(select, names)) {
+            throw new SqlException(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "number_for with LIMIT 0 is not supported",
+                    "",
+                    "",
+                    0);
+        }
+        QualifiedName name = SelectPlanner.name(number.sequence(), names);
+        String schema = schemas.of(name, sessionSchema, Schemas.Use.FUNCTION).name();
+        int slot = Slots.of(schema, name.name());
+        KeyColumn shown = KeyColumn.of(select.items().get(0));
+        return program(
+                slot,
+                types,
+                List.of(),
+                List.of(new ProgramColumn(shown.label(), shown.type(), new ColumnSource.Opaque())),
+                List.of(new SequenceRef(schema, name.name(), slot)));
+    }
+
+    private static Program program(
+            int slot,
+            String[] types,
+            List<Integer> wanted,
+            List<ProgramColumn> columns,
+            List<SequenceRef> sequences) {
+        return new Program(
+                ProgramKind.QUERY,
+                "SELECT",
+                slot,
+                List.of(types),
+                wanted,
+                columns,
+                sequences,
+                RowSource.SINGLE,
+                List.of(),
+                List.of());
+    }
+
+    StatementRouter.Outcome execute(
+            Select select, Expression.NumberFor number, Execute request, ClientInfo client) {
+        try {
+            QualifiedName name =
+                    SelectPlanner.name(number.sequence(), texts(number, request.parameters()));
+            String schema = Schemas.nameOf(name, request.schema());
+            int slot = Slots.of(schema, name.name());
+            int group = ReferenceCheck.group(view.topology().slots(), slot);
+            if (view.replica(group) == null) {
+                return new StatementRouter.Answered(
+                        new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
+            }
+            Actor actor = actors.of(client.sessionUser());
+            Command command =
+                    new Command.NumberFor(
+                            actor.userId(),
+                            actor.superuser(),
+                            schema,
+                            name.name(),
+                            KeyText.of(number.key(), request.parameters(), 0),
+                            isFull());
+            return new StatementRouter.Shown(
+                    new StatementRouter.Proposed(
+                            group, command, AnswerMessages.of(name, request.schema())),
+                    KeyColumn.of(select.items().get(0))::on);
+        } catch (CommandFormatException e) {
+            return new StatementRouter.Answered(
+                    FailureFrames.of(
+                            SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage())));
+        } catch (SqlException e) {
+            return new StatementRouter.Answered(FailureFrames.of(e));
+        }
+    }
+
+    /** All groups of a node share its memory; once there is a budget, it sees to that. */
+    private boolean isFull() {
+        long keys = 0;
+        for (GroupReplica replica : view.replicas()) {
+            keys += replica.state().memory().budget().isSet() ? 0 : replica.state().keyCount();
+        }
+        return keys >= StateLimits.KEYS_PER_GROUP_MAX || view.fullWithoutBudget();
+    }
+
+    private static Map<Integer, String> texts(
+            Expression.NumberFor number, List<@Nullable Object> parameters) {
+        Map<Integer, String> texts = new HashMap<>();
+        if (number.sequence() instanceof SequenceReference.Argument argument
+                && argument.parameter() <= parameters.size()
+                && parameters.get(argument.parameter() - 1) instanceof String text) {
+            texts.put(argument.parameter(), text);
+        }
+        return texts;
+    }
+}

@@ -1,0 +1,26 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.wire.Frame;
+
+import java.util.function.UnaryOperator;
+
+/** A way back for answers that somebody looks at first. */
+record ObservedReplies(Replies replies, UnaryOperator<Frame> look) implements Replies {
+    @Override
+    public void reply(int requestId, Frame frame) {
+        replies.reply(requestId, look.apply(frame));
+    }
+
+    @Override
+    public void inEntry(EntryTimes entry) {
+        replies.inEntry(entry);
+    }
+
+    @Override
+    public ClientInfo client() {
+        return replies.client();
+    }
+}

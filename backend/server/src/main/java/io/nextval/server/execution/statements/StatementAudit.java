@@ -1,0 +1,191 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.monitoring.instruments.AuditLog;
+import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.state.Answer;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterSequenceQuota;
+import io.nextval.sql.statement.AlterUser;
+import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.CreateSchema;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.CreateUser;
+import io.nextval.sql.statement.DropSchema;
+import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.DropUser;
+import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
+import io.nextval.sql.statement.Statement;
+import io.nextval.sql.statement.UserReference;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Result;
+import io.nextval.wire.Retry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What the audit log is told of a command, once its outcome is known and before its client is; and
+ * what its client is told besides the answer. It holds names, never a text or a password.
+ * Immutable.
+ *
+ * @param object what is done, to what
+ * @param notices go with the answer
+ */
+record StatementAudit(AuditLog.Event event, String object, ClientInfo client, List<Notice> notices)
+        implements OutcomeListener {
+
+    static StatementAudit of(Statement statement, String sessionSchema, ClientInfo client) {
+        AuditLog.Event event =
+                statement instanceof Grant
+                                || statement instanceof GrantMonitor
+                                || statement instanceof AlterSequenceOwner
+                        ? AuditLog.Event.GRANT
+                        : UserStatements.takes(statement)
+                                ? AuditLog.Event.USER
+                                : AuditLog.Event.DDL;
+        return new StatementAudit(
+                event, object(statement, sessionSchema), client, UserStatements.notices(statement));
+    }
+
+    private static String object(Statement statement, String schema) {
+        if (statement instanceof ForDatabase of) {
+            return object(of.statement(), schema) + " FOR DATABASE " + of.database();
+        }
+        if (statement instanceof CreateSequence create) {
+            return "CREATE SEQUENCE " + name(create.name(), schema);
+        } else if (statement instanceof AlterSequence alter) {
+            return "ALTER SEQUENCE " + name(alter.name(), schema);
+        } else if (statement instanceof DropSequence drop) {
+            return "DROP SEQUENCE " + names(drop.names(), schema);
+        } else if (statement instanceof CommentOnSequence comment) {
+            return "COMMENT ON SEQUENCE " + name(comment.name(), schema);
+        } else if (statement instanceof AddKeys add) {
+            return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD KEYS";
+        } else if (statement instanceof AddAccounts add) {
+            return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD ACCOUNTS";
+        } else if (statement instanceof AlterSequenceQuota quota) {
+            return "ALTER SEQUENCE " + name(quota.name(), schema) + " QUOTA";
+        } else if (statement instanceof CreateSchema create) {
+            return "CREATE SCHEMA " + create.name();
+        } else if (statement instanceof DropSchema drop) {
+            return "DROP SCHEMA " + String.join(", ", drop.names());
+        } else if (statement instanceof CreateUser create) {
+            boolean superuser = Boolean.TRUE.equals(create.options().superuser());
+            return "CREATE USER " + create.name() + (superuser ? " SUPERUSER" : "");
+        } else if (statement instanceof GrantMonitor) {
+            return statement.toSql();
+        } else if (statement instanceof AlterUser alter) {
+            return "ALTER USER " + user(alter.user()) + changes(alter);
+        } else if (statement instanceof DropUser drop) {
+            return "DROP USER " + String.join(", ", drop.names());
+        } else if (statement instanceof AlterSequenceOwner alter) {
+            return "ALTER SEQUENCE "
+                    + name(alter.name(), schema)
+                    + " OWNER TO "
+                    + user(alter.owner());
+        } else if (statement instanceof Grant grant) {
+            return grant(grant, schema);
+        } else if (ClusterStatements.takes(statement)) {
+            return statement.toSql();
+        }
+        return statement.getClass().getSimpleName();
+    }
+
+    private static String changes(AlterUser alter) {
+        Boolean superuser = alter.options().superuser();
+        String attribute = superuser == null ? "" : superuser ? " SUPERUSER" : " NOSUPERUSER";
+        return attribute + (alter.options().password() == null ? "" : " PASSWORD");
+    }
+
+    private static String grant(Grant grant, String schema) {
+        String privileges =
+                grant.privileges().stream().map(Enum::name).collect(Collectors.joining(", "));
+        String target;
+        if (grant.target() instanceof Grant.Sequences sequences) {
+            target = "SEQUENCE " + names(sequences.names(), schema);
+        } else if (grant.target() instanceof Grant.AllSequences all) {
+            target = "ALL SEQUENCES IN SCHEMA " + String.join(", ", all.schemas());
+        } else {
+            target = "SCHEMA " + String.join(", ", ((Grant.Schemas) grant.target()).names());
+        }
+        String users =
+                grant.grantees().stream()
+                        .map(StatementAudit::user)
+                        .collect(Collectors.joining(", "));
+        return (grant.revoke() ? "REVOKE " : "GRANT ")
+                + privileges
+                + " ON "
+                + target
+                + (grant.revoke() ? " FROM " : " TO ")
+                + users;
+    }
+
+    private static String user(UserReference user) {
+        return user.kind() == UserReference.Kind.NAMED ? user.name() : user.kind().name();
+    }
+
+    private static String names(List<QualifiedName> names, String schema) {
+        return names.stream().map(n -> name(n, schema)).collect(Collectors.joining(", "));
+    }
+
+    private static String name(QualifiedName name, String schema) {
+        return Schemas.nameOf(name, schema) + '.' + name.name();
+    }
+
+    /** The way back for the command's answer, which passes by here. */
+    @Override
+    public Replies on(Replies replies, Events events) {
+        return new ObservedReplies(replies, frame -> noted(frame, events));
+    }
+
+    /** Writes down that the command was carried out. */
+    void done(Events events) {
+        write(AuditLog.OK, events);
+    }
+
+    /** A redirect is no outcome, nor is "unknown": the client sends the command again. */
+    private Frame noted(Frame frame, Events events) {
+        if (frame instanceof Failure failure) {
+            if (failure.retry() != Retry.UNKNOWN) {
+                write(failure.sqlState(), events);
+            }
+        } else if (frame instanceof Result result) {
+            write(outcome(result), events);
+            if (!notices.isEmpty()) {
+                List<Notice> all = new ArrayList<>(notices);
+                all.addAll(result.notices());
+                return new Result(result.columns(), result.rows(), result.updateCount(), all);
+            }
+        }
+        return frame;
+    }
+
+    /** What was not done, because of other databases, is told by its warning. */
+    private static String outcome(Result result) {
+        return result.notices().stream()
+                .map(Notice::sqlState)
+                .filter(Answer.KEPT::equals)
+                .findFirst()
+                .orElse(AuditLog.OK);
+    }
+
+    private void write(String outcome, Events events) {
+        String user = client.sessionUser().loggedIn() ? client.user() : "";
+        AuditLog.write(event, user, client.address(), object, outcome);
+        if (event == AuditLog.Event.DDL && outcome.equals(AuditLog.OK)) {
+            events.statement(object, user);
+        }
+    }
+}

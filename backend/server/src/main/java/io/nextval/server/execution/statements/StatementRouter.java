@@ -1,0 +1,386 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.execution.context.Actors;
+import io.nextval.server.execution.context.PlanningContext;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.context.Users;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.errors.NearestNames;
+import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.query.run.SessionInfo;
+import io.nextval.server.security.auth.SessionUser;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.server.state.view.UserInfo;
+import io.nextval.sql.Reading;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.Explain;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.ShowKeys;
+import io.nextval.sql.statement.Statement;
+import io.nextval.sql.statement.UseSequence;
+import io.nextval.wire.Compile;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Prepare;
+import io.nextval.wire.Program;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Ticket;
+import io.nextval.wire.program.NameArgument;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a statement's text means: its program, and for those sent as text, its execution. Used by
+ * the parsing threads; never waits.
+ */
+public final class StatementRouter implements AutoCloseable {
+    /** The one database, and the user where a client names none, as drivers have it too. */
+    static final String DATABASE = "nextval";
+
+    private static final Failure NO_TICKET =
+            FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command needs a ticket");
+
+    private final ClusterView view;
+    private final Executor parsers;
+    private final Actors actors;
+    private final StatementCache cache = new StatementCache();
+    private final QueryLimiter queries;
+    private final UserStatements users;
+    private final ClusterStatements cluster;
+    private final AccountStatements accounts;
+    private final ReferenceCheck references;
+    private final BacktickNames backticks;
+    private final NumberForStatement keys;
+    private final KeyParts parts;
+    private final DropWarnings drops;
+
+    /**
+     * @param parsers where to go on with a statement that waited for the catalog
+     */
+    public StatementRouter(
+            ClusterView view,
+            ClusterStatusCollector clusterStatus,
+            NearestNames names,
+            Executor parsers) {
+        this.view = view;
+        this.parsers = parsers;
+        this.actors = new Actors(view);
+        this.queries = new QueryLimiter(view, clusterStatus);
+        this.references = new ReferenceCheck(view, names);
+        this.backticks = new BacktickNames(view, parsers);
+        this.users = new UserStatements(view);
+        this.keys = new NumberForStatement(view);
+        this.parts = new KeyParts(view);
+        this.drops = new DropWarnings(view, parsers);
+        this.cluster = new ClusterStatements(view);
+        this.accounts = new AccountStatements(view);
+    }
+
+    /** A final frame, a command for the log of a group, or one of these later. */
+    public sealed interface Outcome permits Answered, Proposed, Later, Noted, Shown {}
+
+    public record Answered(Frame frame) implements Outcome {}
+
+    public record Proposed(int group, Command command, AnswerMessages messages)
+            implements Outcome {}
+
+    /** An outcome whose answer is written down, and may say more. */
+    public record Noted(Outcome outcome, OutcomeListener note) implements Outcome {}
+
+    /**
+     * An outcome that is a number and shown as a row.
+     *
+     * @param way makes the way back on which that is done
+     */
+    public record Shown(Outcome outcome, UnaryOperator<Replies> way) implements Outcome {}
+
+    public record Later(CompletableFuture<Outcome> outcome) implements Outcome {}
+
+    private interface Attempt {
+        Outcome with(PlanningContext context) throws SqlException;
+    }
+
+    public void warmUp() {
+        queries.warmUp();
+    }
+
+    /** How many texts were parsed so far, and not found in the cache. */
+    public long parses() {
+        return cache.parses();
+    }
+
+    /** The program of a text. */
+    public Outcome compile(Compile request, ClientInfo client) {
+        try {
+            Reading reading = cache.parse(request.sql());
+            return backticks.meant(
+                    reading,
+                    request.schema(),
+                    meant -> compile(meant, reading.notices(), request, client));
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+    }
+
+    private Outcome compile(
+            Statement statement, List<String> notices, Compile request, ClientInfo client) {
+        try {
+            if (ClusterStatements.isExplained(statement)) {
+                return new Answered(ClusterStatements.program(statement));
+            } else if (ProgramPlanner.isQuery(statement)) {
+                return later(queries.program(statement, session(request.schema(), client)));
+            }
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+        Map<Integer, String> names = new HashMap<>();
+        for (NameArgument name : request.names()) {
+            names.put(name.parameter(), name.text());
+        }
+        return attempt(
+                client.sessionUser(),
+                context -> compiled(statement, notices, request, names, context));
+    }
+
+    /** The session keeps the values of CURRVAL, so whether it may see them is looked up here. */
+    private Outcome compiled(
+            Statement statement,
+            List<String> notices,
+            Compile request,
+            Map<Integer, String> names,
+            PlanningContext context)
+            throws SqlException {
+        Program program =
+                ProgramPlanner.plan(statement, request.schema(), names, context.schemas())
+                        .with(
+                                notices.stream()
+                                        .map(text -> new Notice(SqlState.WARNING, text))
+                                        .toList());
+        return context.actor().unlimited()
+                ? new Answered(program)
+                : later(references.readable(program, context.actor()));
+    }
+
+    /** The plan of a text, for a client of version 1. */
+    public Outcome prepare(Prepare request, ClientInfo client) {
+        return planned(compile(new Compile(request.schema(), request.sql(), List.of()), client));
+    }
+
+    private static Outcome planned(Outcome compiled) {
+        if (compiled instanceof Later later) {
+            return new Later(later.outcome().thenApply(StatementRouter::planned));
+        } else if (compiled instanceof Answered answered
+                && answered.frame() instanceof Program program) {
+            try {
+                return new Answered(Version1Plans.of(program));
+            } catch (SqlException e) {
+                return new Answered(FailureFrames.of(e));
+            }
+        }
+        return compiled;
+    }
+
+    /** Runs a query, or says which command a text stands for. */
+    public Outcome execute(Execute request, ClientInfo client) {
+        if (request.sql().equals(Execute.EACH)) {
+            return each(request, client);
+        }
+        try {
+            return backticks.meant(
+                    cache.parse(request.sql()),
+                    request.schema(),
+                    meant -> execute(meant, request, client));
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+    }
+
+    /**
+     * The same for the number of a key, if the text was parsed before; null for anything else. For
+     * event loops, which keep the order of a connection's requests.
+     */
+    public @Nullable Outcome numberFor(Execute request, ClientInfo client) {
+        Reading reading = cache.known(request.sql());
+        Statement statement = reading == null ? null : reading.statement();
+        Expression.NumberFor number = NumberForStatement.in(statement);
+        return number != null
+                        && statement instanceof Select select
+                        && reading != null
+                        && reading.folded() == null
+                ? keys.execute(select, number, request, client)
+                : null;
+    }
+
+    private Outcome each(Execute request, ClientInfo client) {
+        Ticket ticket = request.ticket();
+        if (ticket == null) {
+            return new Answered(NO_TICKET);
+        }
+        CreateSequenceBatch asked = CreateSequenceBatch.of(request.parameters());
+        Attempt attempt = context -> asked.outcome(request, ticket, context, client);
+        return client.sessionUser().loggedIn()
+                ? informed(client.sessionUser(), attempt)
+                : attempt(client.sessionUser(), attempt);
+    }
+
+    private Outcome execute(Statement statement, Execute request, ClientInfo client) {
+        Expression.NumberFor number = NumberForStatement.in(statement);
+        if (number != null) {
+            return keys.execute((Select) statement, number, request, client);
+        }
+        try {
+            if (statement instanceof AccountCall call) {
+                return attempt(
+                        client.sessionUser(), context -> accounts.outcome(call, request, context));
+            } else if (statement instanceof ShowKeys show) {
+                return later(parts.read(show.part(), actors.of(client.sessionUser())));
+            } else if (statement instanceof UseSequence) {
+                return command(statement, request, client.sessionUser());
+            } else if (CommandPlanner.isCommand(statement)) {
+                return new Noted(
+                        command(statement, request, client.sessionUser()),
+                        StatementAudit.of(statement, request.schema(), client));
+            } else if (statement instanceof Select select && ReferenceCheck.ofSequences(select)) {
+                return attempt(
+                        client.sessionUser(),
+                        context -> later(references.answer(select, request, context)));
+            } else if (ClusterStatements.isExplained(statement)) {
+                return informed(
+                        client.sessionUser(),
+                        context -> cluster.explain((Explain) statement, context));
+            } else if (statement instanceof Select || ProgramPlanner.isQuery(statement)) {
+                SessionInfo session = session(request.schema(), client).in(request.timeZone());
+                return later(queries.run(statement, request.parameters(), session));
+            }
+            return new Answered(
+                    FailureFrames.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "a statement about the session is not run as a text"));
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+    }
+
+    private Outcome command(Statement statement, Execute request, SessionUser sessionUser) {
+        Ticket ticket = request.ticket();
+        if (ticket == null) {
+            return new Answered(NO_TICKET);
+        }
+        Attempt attempt = context -> command(statement, request, ticket, context);
+        return sessionUser.loggedIn()
+                        || UserStatements.takes(statement)
+                        || ClusterStatements.takes(statement)
+                ? informed(sessionUser, attempt)
+                : attempt(sessionUser, attempt);
+    }
+
+    private Outcome command(
+            Statement statement, Execute request, Ticket ticket, PlanningContext context)
+            throws SqlException {
+        // Whether the group owns the slot is for its own state to say, not for this node's map.
+        int group = request.group();
+        String schema = request.schema();
+        try {
+            if (ClusterStatements.takes(statement)) {
+                return cluster.outcome(statement, ticket, group, context);
+            }
+            return UserStatements.takes(statement)
+                    ? users.outcome(statement, ticket, group, schema, context)
+                    : drops.warned(
+                            new CommandPlanner.Planned(
+                                            group, CommandPlanner.actor(statement, schema, context))
+                                    .proposed(
+                                            CommandPlanner.of(statement, ticket, schema, context),
+                                            AnswerMessages.of(
+                                                    statement, schema, context.schemas())));
+        } catch (CommandFormatException e) {
+            throw CommandPlanner.tooLarge(e);
+        }
+    }
+
+    /**
+     * Tries with the schemas that this node knows. They may be old, so before it says that one does
+     * not exist it asks the catalog: a session sees what it made itself.
+     */
+    private Outcome attempt(SessionUser sessionUser, Attempt attempt) {
+        Actor actor;
+        try {
+            actor = actors.of(sessionUser);
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+        PlanningContext context =
+                new PlanningContext(new Schemas(view.schemas()), new Users(List.of(), actor));
+        Outcome outcome = attempt(attempt, context);
+        return context.schemas().missed() ? informed(sessionUser, attempt) : outcome;
+    }
+
+    /** Asks the catalog first, so that all that was done before is known, privileges included. */
+    private Outcome informed(SessionUser sessionUser, Attempt attempt) {
+        GroupReplica catalog = view.replica(GroupState.CATALOG_GROUP);
+        if (catalog == null) {
+            return new Answered(new Redirect(RedirectReason.NOT_READY, 0, ""));
+        }
+        return new Later(
+                catalog.read(CatalogNow::of)
+                        .thenApplyAsync(now -> attempt(sessionUser, attempt, now), parsers));
+    }
+
+    private record CatalogNow(List<SchemaInfo> schemas, List<UserInfo> users) {
+        static CatalogNow of(GroupState state) {
+            return new CatalogNow(state.schemas(), state.users());
+        }
+    }
+
+    private static Outcome attempt(SessionUser sessionUser, Attempt attempt, CatalogNow now) {
+        try {
+            Users users = new Users(now.users(), Actors.of(sessionUser, now.users()));
+            return attempt(attempt, new PlanningContext(new Schemas(now.schemas()), users));
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+    }
+
+    private static Outcome attempt(Attempt attempt, PlanningContext context) {
+        try {
+            return attempt.with(context);
+        } catch (SqlException e) {
+            return new Answered(FailureFrames.of(e));
+        }
+    }
+
+    private static Outcome later(CompletableFuture<Frame> frame) {
+        return new Later(frame.thenApply(Answered::new));
+    }
+
+    private SessionInfo session(String schema, ClientInfo client) throws SqlException {
+        String user = client.user().isEmpty() ? DATABASE : client.user();
+        return new SessionInfo(schema, user, DATABASE, actors.of(client.sessionUser()));
+    }
+
+    @Override
+    public void close() {
+        queries.close();
+    }
+}

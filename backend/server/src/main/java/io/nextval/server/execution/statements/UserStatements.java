@@ -1,0 +1,295 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.SetMonitor;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.execution.context.PlanningContext;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.context.Users;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.security.auth.Scram;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.UserInfo;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.AlterUser;
+import io.nextval.sql.statement.CreateUser;
+import io.nextval.sql.statement.DropUser;
+import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
+import io.nextval.sql.statement.Password;
+import io.nextval.sql.statement.Statement;
+import io.nextval.sql.statement.UserReference;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Result;
+import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What becomes of a statement about users, privileges and owners. On the parsing threads, since
+ * making a verifier of a password takes milliseconds.
+ */
+final class UserStatements {
+    private static final String NO_OWNER = "\" does not exist: the sequence keeps its owner";
+
+    private final ClusterView view;
+    private final UserDependencies userDependencies;
+
+    UserStatements(ClusterView view) {
+        this.view = view;
+        this.userDependencies = new UserDependencies(view);
+    }
+
+    /** True for the statements that {@link #outcome} takes. */
+    static boolean takes(Statement statement) {
+        return statement instanceof CreateUser
+                || statement instanceof AlterUser
+                || statement instanceof DropUser
+                || statement instanceof Grant
+                || statement instanceof GrantMonitor
+                || statement instanceof AlterSequenceOwner;
+    }
+
+    /**
+     * @param sessionSchema where names without a schema stand
+     * @param group the group that the statement was sent to, which is that of its program
+     * @throws SqlException 42501 not allowed, 42704 unknown user, 3F000 or 42P01 unknown schema,
+     *     22023 a password that cannot be one, 55006 the current user cannot be dropped
+     */
+    StatementRouter.Outcome outcome(
+            Statement statement,
+            Ticket ticket,
+            int group,
+            String sessionSchema,
+            PlanningContext context)
+            throws SqlException {
+        CommandPlanner.Planned planned = new CommandPlanner.Planned(group, context.actor());
+        if (statement instanceof CreateUser create) {
+            requireSuperuser(context.actor(), "create", "create");
+            if (create.ifNotExists() && context.users().missing(named(create)) == null) {
+                return new StatementRouter.Answered(alreadyThere(create));
+            }
+            Password password = create.options().password();
+            return planned.proposed(
+                    new Command.CreateUser(
+                            ticket,
+                            create.name(),
+                            Boolean.TRUE.equals(create.options().superuser()),
+                            verifier(password)));
+        } else if (statement instanceof AlterUser alter) {
+            return planned.proposed(alter(alter, ticket, context.users()));
+        } else if (statement instanceof DropUser drop) {
+            requireSuperuser(context.actor(), "drop", "drop");
+            return drop(drop, ticket, planned, context.users());
+        } else if (statement instanceof GrantMonitor grant) {
+            List<String> names = new ArrayList<>();
+            for (UserReference member : grant.members()) {
+                names.add(context.users().of(member).name());
+            }
+            return planned.proposed(new SetMonitor(ticket, names, !grant.revoke()));
+        } else if (statement instanceof Grant grant) {
+            return GrantStatements.outcome(grant, ticket, sessionSchema, planned, context);
+        }
+        return owner((AlterSequenceOwner) statement, ticket, sessionSchema, planned, context);
+    }
+
+    private static void requireSuperuser(Actor actor, String verb, String what)
+            throws SqlException {
+        if (!actor.unlimited()) {
+            throw PermissionErrors.role(verb, "Only superusers may " + what + " users.");
+        }
+    }
+
+    private static @Nullable String verifier(@Nullable Password password) throws SqlException {
+        String text = password == null ? null : password.text();
+        if (text == null || text.isEmpty()) {
+            return null;
+        }
+        String refusal = Scram.refusal(text);
+        if (refusal != null) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, refusal, "", "choose another one", 0);
+        }
+        try {
+            return Scram.isVerifier(text) ? text : Scram.verifier(text);
+        } catch (IllegalArgumentException e) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "the password cannot be used",
+                    "",
+                    "choose another one",
+                    0);
+        }
+    }
+
+    /** What PostgreSQL says of a password without a character. */
+    static List<Notice> notices(Statement statement) {
+        Password password = null;
+        if (statement instanceof CreateUser create) {
+            password = create.options().password();
+        } else if (statement instanceof AlterUser alter) {
+            password = alter.options().password();
+        }
+        return password != null && "".equals(password.text())
+                ? List.of(
+                        new Notice(
+                                SqlState.SUCCESSFUL_COMPLETION,
+                                "empty string is not a valid password, clearing password"))
+                : List.of();
+    }
+
+    private static Command.Ticketed alter(AlterUser alter, Ticket ticket, Users users)
+            throws SqlException {
+        UserInfo user = users.of(alter.user());
+        Actor actor = users.actor();
+        boolean own = user.id() == actor.userId() && alter.options().superuser() == null;
+        if (!own) {
+            boolean attribute = user.id() == actor.userId();
+            requireSuperuser(
+                    actor, "alter", attribute ? "change the attribute SUPERUSER of" : "change");
+        }
+        Password password = alter.options().password();
+        return new Command.AlterUser(
+                ticket,
+                user.name(),
+                alter.options().superuser(),
+                password != null,
+                verifier(password));
+    }
+
+    private StatementRouter.Outcome drop(
+            DropUser drop, Ticket ticket, CommandPlanner.Planned planned, Users users)
+            throws SqlException {
+        List<UserInfo> existing = users.existing(drop.names());
+        for (UserInfo user : existing) {
+            if (user.id() == users.actor().userId()) {
+                throw new SqlException(
+                        SqlState.OBJECT_IN_USE, "current user cannot be dropped", "", "", 0);
+            }
+        }
+        StatementRouter.Outcome outcome =
+                planned.proposed(new Command.DropUser(ticket, drop.names(), drop.ifExists()));
+        boolean missing = existing.size() < Set.copyOf(drop.names()).size();
+        if (existing.isEmpty() || (missing && !drop.ifExists())) {
+            return outcome;
+        }
+        return new StatementRouter.Later(
+                userDependencies
+                        .of(existing)
+                        .thenApply(
+                                failure ->
+                                        failure == null
+                                                ? outcome
+                                                : new StatementRouter.Answered(failure)));
+    }
+
+    private StatementRouter.Outcome owner(
+            AlterSequenceOwner alter,
+            Ticket ticket,
+            String sessionSchema,
+            CommandPlanner.Planned planned,
+            PlanningContext context)
+            throws SqlException {
+        QualifiedName name = alter.name();
+        String schema =
+                CommandPlanner.schema(
+                        name,
+                        alter.ifExists(),
+                        sessionSchema,
+                        context.schemas(),
+                        Schemas.Use.ALTER);
+        String missing = context.users().missing(alter.owner());
+        if (missing != null) {
+            // A dump says an owner before it says how far a sequence is, so the load must go on.
+            // A change of nothing finds out whether there is such a sequence of this user.
+            Notice notice = new Notice(SqlState.WARNING, "role \"" + missing + NO_OWNER);
+            return planned.proposed(
+                    new Command.AlterSequence(
+                            ticket,
+                            schema,
+                            name.name(),
+                            alter.ifExists(),
+                            SequenceOptions.NONE,
+                            false,
+                            null),
+                    AnswerMessages.of(name, sessionSchema).and(notice));
+        }
+        UserInfo owner = context.users().of(alter.owner());
+        StatementRouter.Outcome outcome =
+                planned.proposed(
+                        new Command.SetSequenceOwner(ticket, schema, name.name(), owner.id()),
+                        AnswerMessages.of(name, sessionSchema));
+        GroupReplica replica = view.replica(planned.group());
+        boolean toAnother = !context.actor().owns(owner.id());
+        if (replica == null || (!toAnother && !alter.ifExists())) {
+            return outcome;
+        }
+        CompletableFuture<StatementRouter.Outcome> checked =
+                replica.read(state -> new Found(state.sequenceInfo(schema, name.name())))
+                        .thenApply(
+                                found ->
+                                        checked(
+                                                found.sequence(),
+                                                alter,
+                                                owner,
+                                                context.actor(),
+                                                outcome));
+        return new StatementRouter.Later(checked);
+    }
+
+    private record Found(@Nullable SequenceInfo sequence) {}
+
+    /** Only a superuser gives a sequence to somebody else. */
+    private static StatementRouter.Outcome checked(
+            @Nullable SequenceInfo sequence,
+            AlterSequenceOwner alter,
+            UserInfo owner,
+            Actor actor,
+            StatementRouter.Outcome otherwise) {
+        if (sequence == null) {
+            return alter.ifExists()
+                    ? new StatementRouter.Answered(skipped(alter.name()))
+                    : otherwise;
+        } else if (!actor.owns(sequence.owner())) {
+            return denied(PermissionErrors.ownerOfSequence(alter.name().name()));
+        }
+        return actor.owns(owner.id()) ? otherwise : denied(PermissionErrors.setRole(owner.name()));
+    }
+
+    private static StatementRouter.Outcome denied(SqlException denied) {
+        return new StatementRouter.Answered(FailureFrames.of(denied));
+    }
+
+    private static Frame skipped(QualifiedName name) {
+        return noticed(
+                SqlState.SUCCESSFUL_COMPLETION,
+                "relation \"" + name.name() + "\" does not exist, skipping");
+    }
+
+    private static UserReference named(CreateUser create) {
+        return UserReference.of(create.name());
+    }
+
+    private static Frame alreadyThere(CreateUser create) {
+        return noticed(
+                SqlState.DUPLICATE_OBJECT,
+                "role \"" + create.name() + "\" already exists, skipping");
+    }
+
+    private static Frame noticed(String state, String message) {
+        return new Result(List.of(), List.of(), 0, List.of(new Notice(state, message)));
+    }
+}

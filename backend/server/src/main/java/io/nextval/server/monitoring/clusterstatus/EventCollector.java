@@ -1,0 +1,120 @@
+package io.nextval.server.monitoring.clusterstatus;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.monitoring.instruments.Events.Event;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * What all nodes saw happen lately, gathered when somebody looks, every few seconds at most. Any
+ * thread; nothing blocks. A node that is down or of an older version says nothing, and is not
+ * waited for.
+ */
+final class EventCollector {
+    private static final long ANSWER_MILLIS = 800;
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** Nodes notice a thing within so long of each other, with clocks that go about right. */
+    private static final long SAME_MILLIS = 10_000;
+
+    private final ClusterView view;
+    private final Events own;
+    private @Nullable CompletableFuture<List<Event>> latest;
+    private long askedNanos;
+
+    EventCollector(ClusterView view, Events own) {
+        this.view = view;
+        this.own = own;
+        view.others().answerWith(PeerStatusExchange.WHAT_HAPPENED, () -> text(own.list()));
+    }
+
+    /** The newest first; never a failure. */
+    synchronized CompletableFuture<List<Event>> look() {
+        CompletableFuture<List<Event>> known = latest;
+        if (known == null || System.nanoTime() - askedNanos > FRESH_NANOS) {
+            askedNanos = System.nanoTime();
+            known = gather();
+            latest = known;
+        }
+        return known.copy();
+    }
+
+    private CompletableFuture<List<Event>> gather() {
+        Collection<CompletableFuture<List<Event>>> others =
+                view.others().ask(PeerStatusExchange.WHAT_HAPPENED, ANSWER_MILLIS).values().stream()
+                        .map(
+                                answer ->
+                                        answer.thenApply(EventCollector::parse)
+                                                .exceptionally(silent -> List.of()))
+                        .toList();
+        return CompletableFuture.allOf(others.toArray(CompletableFuture[]::new))
+                .thenApply(
+                        done -> {
+                            List<Event> all = new ArrayList<>(own.list());
+                            others.forEach(answer -> all.addAll(answer.join()));
+                            return told(all);
+                        });
+    }
+
+    /** The newest; what several nodes saw is told once, as the first of them saw it. */
+    static List<Event> told(List<Event> all) {
+        all.sort(Comparator.comparingLong(Event::millis));
+        List<Event> told = new ArrayList<>();
+        for (Event event : all) {
+            if (!told.isEmpty() && event.isLike(told.get(0))) {
+                told.set(0, event.with(told.get(0)));
+            } else if (!event.seenByAll() || told.stream().noneMatch(k -> same(k, event))) {
+                told.add(0, event);
+            }
+        }
+        return List.copyOf(told.subList(0, Math.min(Events.MAX, told.size())));
+    }
+
+    private static boolean same(Event known, Event event) {
+        return known.text().equals(event.text()) && event.millis() - known.millis() < SAME_MILLIS;
+    }
+
+    /** A line for each; what users named may have anything in it. */
+    static String text(List<Event> events) {
+        return events.stream()
+                .map(
+                        event ->
+                                event.millis()
+                                        + " "
+                                        + event.more()
+                                        + " "
+                                        + event.seenByAll()
+                                        + " "
+                                        + URLEncoder.encode(event.text(), StandardCharsets.UTF_8)
+                                        + " "
+                                        + URLEncoder.encode(event.user(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("\n"));
+    }
+
+    static List<Event> parse(String text) {
+        return text.lines()
+                .map(line -> line.split(" ", -1))
+                .map(
+                        words ->
+                                new Event(
+                                        Long.parseLong(words[0]),
+                                        URLDecoder.decode(words[3], StandardCharsets.UTF_8),
+                                        URLDecoder.decode(words[4], StandardCharsets.UTF_8),
+                                        Integer.parseInt(words[1]),
+                                        Boolean.parseBoolean(words[2])))
+                .toList();
+    }
+}

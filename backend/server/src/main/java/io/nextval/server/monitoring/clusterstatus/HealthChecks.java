@@ -1,0 +1,163 @@
+package io.nextval.server.monitoring.clusterstatus;
+
+import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
+import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
+import io.nextval.server.monitoring.clusterstatus.Problem.Kind;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What an operator wants to be woken for. Each limit is far from what an idle or a busy cluster
+ * does, and from what passes by itself.
+ */
+final class HealthChecks {
+    /** A follower that lacks entries for so long does not keep up, or does not write any. */
+    static final long BEHIND_SECONDS = 60;
+
+    /** A node needs less for its logs and snapshots, and stops when nothing is left. */
+    static final long DISK_BYTES = 1L << 30;
+
+    /** Of a small disk this share is enough. */
+    static final int DISK_SHARE = 10;
+
+    private static final long DAY_SECONDS = 86_400;
+
+    static final long CERTIFICATE_SECONDS = 14 * DAY_SECONDS;
+
+    /** Short-lived ones are replaced when a third or a half of their time is left. */
+    static final int CERTIFICATE_SHARE = 4;
+
+    private final List<Problem> problems = new ArrayList<>();
+    private final Instant now;
+
+    private HealthChecks(Instant now) {
+        this.now = now;
+    }
+
+    static List<Problem> of(List<NodeReport> nodes, List<GroupReport> groups, Instant now) {
+        HealthChecks healthChecks = new HealthChecks(now);
+        nodes.forEach(healthChecks::node);
+        groups.forEach(group -> healthChecks.group(group, nodes));
+        return healthChecks.problems;
+    }
+
+    private void add(Kind kind, String subject, String text, String advice) {
+        problems.add(new Problem(kind, subject, text, advice));
+    }
+
+    private void node(NodeReport node) {
+        String name = "node " + node.id();
+        NodeStatus nodeStatus = node.nodeStatus();
+        if (!node.up()) {
+            add(
+                    Kind.NODE_DOWN,
+                    name,
+                    name + " does not answer",
+                    "look whether it runs and reaches the others, and at its log");
+        } else if (nodeStatus != null) {
+            disk(name, nodeStatus);
+            certificate(name, nodeStatus);
+        }
+    }
+
+    private void disk(String name, NodeStatus nodeStatus) {
+        if (nodeStatus.diskOverdue()) {
+            add(
+                    Kind.DISK_OVERDUE,
+                    name,
+                    "an fsync on the disk of " + name + " is overdue",
+                    "check the disk; the node takes part again when the disk answers");
+        }
+        long free = nodeStatus.diskFree();
+        if (free >= 0 && free < Math.min(DISK_BYTES, nodeStatus.diskSize() / DISK_SHARE)) {
+            String left = String.format(Locale.ROOT, "%,d MB", free >> 20);
+            add(
+                    Kind.DISK_FULL,
+                    name,
+                    "the disk of " + name + " has only " + left + " left",
+                    "free some: the node stops when it cannot write");
+        }
+    }
+
+    private void certificate(String name, NodeStatus nodeStatus) {
+        long left = nodeStatus.certificateEnds() - now.getEpochSecond();
+        long life = nodeStatus.certificateEnds() - nodeStatus.certificateBegan();
+        if (nodeStatus.certificateEnds() == 0
+                || left >= Math.min(CERTIFICATE_SECONDS, life / CERTIFICATE_SHARE)) {
+            return;
+        }
+        long days = left / DAY_SECONDS;
+        String when =
+                left <= 0
+                        ? "has ended"
+                        : days == 0
+                                ? "ends within a day"
+                                : "ends in " + (days == 1 ? "1 day" : days + " days");
+        add(
+                Kind.CERTIFICATE_ENDS,
+                name,
+                "the certificate of " + name + " " + when,
+                "put a new one in its place; the node notices by itself");
+    }
+
+    private void group(GroupReport group, List<NodeReport> nodes) {
+        String name = group.name();
+        if (group.leader().isEmpty()) {
+            add(
+                    Kind.NO_LEADER,
+                    name,
+                    name + " has no leader",
+                    "more than half of its members must run and reach each other: "
+                            + String.join(", ", group.members())
+                            + "; if too many are lost for good, use nextval recover: see"
+                            + " docs/recovery.md");
+            return;
+        }
+        for (NodeReport node : nodes) {
+            if (hearsNobody(node, group.group())) {
+                add(
+                        Kind.LEADER_UNHEARD,
+                        "node " + node.id(),
+                        "node " + node.id() + " hears no leader of " + name,
+                        "look whether it reaches node " + group.leader());
+            }
+        }
+        if (group.group() != 0 && group.slots() == 0) {
+            add(Kind.NO_SLOTS, name, name + " has no slots yet", "it gets them in a moment");
+        }
+        group.followers().forEach(follower -> follower(follower, group));
+    }
+
+    private static boolean hearsNobody(NodeReport node, int group) {
+        NodeStatus nodeStatus = node.nodeStatus();
+        return nodeStatus != null
+                && nodeStatus.groups().stream()
+                        .filter(in -> in.group() == group)
+                        .map(Membership::leader)
+                        .anyMatch(String::isEmpty);
+    }
+
+    /** One that is down is told of already, and one that learns is behind by its nature. */
+    private void follower(Follower follower, GroupReport group) {
+        if (follower.heard()
+                && follower.behindSeconds() >= BEHIND_SECONDS
+                && group.members().contains(follower.node())) {
+            add(
+                    Kind.NODE_BEHIND,
+                    "node " + follower.node(),
+                    String.format(
+                            Locale.ROOT,
+                            "node %s is %,d entries behind in %s, for %d seconds now",
+                            follower.node(),
+                            follower.behind(),
+                            group.name(),
+                            follower.behindSeconds()),
+                    "look at its log, its disk and its load");
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.nextval.server.monitoring.clusterstatus;
+
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
+import io.nextval.server.monitoring.instruments.DurationHistogram;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * {@link NodeStatus} as nodes tell them to one another: a line for each thing, its words separated
+ * by spaces.
+ *
+ * <pre>
+ *   version 0.1.0
+ *   connections 12
+ *   disk FREE SIZE
+ *   overdue                                  only while an fsync is overdue
+ *   certificate ENDS BEGAN                   in seconds since 1970, 0 for none
+ *   group 1 n1 TERM NUMBERS_PER_SECOND       - for no leader
+ *   follower n2 heard BEHIND SECONDS         of the group above
+ *   second 1200 50000:17 60000:3             numbers, and calls by the bound of their duration
+ *   idle 12                                  so many seconds
+ * </pre>
+ *
+ * <p>Later versions add lines, and words at the end of lines, which earlier ones skip.
+ */
+final class NodeStatusCodec {
+    private static final String NONE = "-";
+    private static final String HEARD = "heard";
+
+    /** Beyond the last bound of {@link DurationHistogram}. */
+    private static final long ENDLESS = Long.MAX_VALUE;
+
+    private static final long[] BOUNDS = DurationHistogram.boundsNanos();
+
+    private NodeStatusCodec() {}
+
+    static String of(NodeStatus node) {
+        StringBuilder text = new StringBuilder(1_000);
+        line(text, "version", node.version());
+        line(text, "connections", node.connections());
+        line(text, "disk", node.diskFree(), node.diskSize());
+        if (node.diskOverdue()) {
+            line(text, "overdue");
+        }
+        line(text, "certificate", node.certificateEnds(), node.certificateBegan());
+        for (Membership in : node.groups()) {
+            String leader = in.leader().isEmpty() ? NONE : in.leader();
+            line(text, "group", in.group(), leader, in.term(), in.numbersPerSecond());
+            for (Follower f : in.followers()) {
+                String heard = f.heard() ? HEARD : "silent";
+                line(text, "follower", f.node(), heard, f.behind(), f.behindSeconds());
+            }
+        }
+        int idle = 0;
+        for (ActivitySecond second : node.seconds()) {
+            if (second.isIdle()) {
+                idle++;
+                continue;
+            }
+            idle(text, idle);
+            idle = 0;
+            second(text, second);
+        }
+        idle(text, idle);
+        return text.toString();
+    }
+
+    private static void line(StringBuilder text, Object... words) {
+        for (int i = 0; i < words.length; i++) {
+            text.append(i == 0 ? "" : " ").append(words[i]);
+        }
+        text.append('\n');
+    }
+
+    private static void idle(StringBuilder text, int seconds) {
+        if (seconds > 0) {
+            line(text, "idle", seconds);
+        }
+    }
+
+    private static void second(StringBuilder text, ActivitySecond second) {
+        text.append("second ").append(second.numbers());
+        long[] counts = second.durations();
+        for (int i = 0; i < counts.length; i++) {
+            if (counts[i] != 0) {
+                text.append(' ').append(i < BOUNDS.length ? BOUNDS[i] : ENDLESS);
+                text.append(':').append(counts[i]);
+            }
+        }
+        text.append('\n');
+    }
+
+    /**
+     * Reads what another node said.
+     *
+     * @throws IOException if it is not of this form
+     */
+    static NodeStatus parse(String text) throws IOException {
+        try {
+            return new Reader().read(text);
+        } catch (RuntimeException e) {
+            throw new IOException("an answer that has no figures", e);
+        }
+    }
+
+    /** What was read so far. */
+    private static final class Reader {
+        private String version = "";
+        private long connections;
+        private long free = -1;
+        private long size = -1;
+        private boolean overdue;
+        private long certificateEnds;
+        private long certificateBegan;
+        private final List<Membership> groups = new ArrayList<>();
+        private final List<ActivitySecond> seconds = new ArrayList<>();
+
+        NodeStatus read(String text) {
+            text.lines().forEach(line -> read(line.split(" ", -1)));
+            return new NodeStatus(
+                    version,
+                    connections,
+                    free,
+                    size,
+                    overdue,
+                    certificateEnds,
+                    certificateBegan,
+                    groups,
+                    seconds);
+        }
+
+        private void read(String[] words) {
+            switch (words[0]) {
+                case "version" -> version = words[1];
+                case "connections" -> connections = Long.parseLong(words[1]);
+                case "disk" -> {
+                    free = Long.parseLong(words[1]);
+                    size = Long.parseLong(words[2]);
+                }
+                case "overdue" -> overdue = true;
+                case "certificate" -> {
+                    certificateEnds = Long.parseLong(words[1]);
+                    certificateBegan = Long.parseLong(words[2]);
+                }
+                case "group" ->
+                        groups.add(
+                                new Membership(
+                                        Integer.parseInt(words[1]),
+                                        words[2].equals(NONE) ? "" : words[2],
+                                        Long.parseLong(words[3]),
+                                        Double.parseDouble(words[4]),
+                                        List.of()));
+                case "follower" -> follower(words);
+                case "second" -> add(second(words), 1);
+                case "idle" -> add(ActivitySecond.IDLE, Integer.parseInt(words[1]));
+                default -> {
+                    // of a later version
+                }
+            }
+        }
+
+        private void follower(String[] words) {
+            Membership last = groups.remove(groups.size() - 1);
+            List<Follower> followers = new ArrayList<>(last.followers());
+            followers.add(
+                    new Follower(
+                            words[1],
+                            words[2].equals(HEARD),
+                            Long.parseLong(words[3]),
+                            Long.parseLong(words[4])));
+            groups.add(
+                    new Membership(
+                            last.group(),
+                            last.leader(),
+                            last.term(),
+                            last.numbersPerSecond(),
+                            followers));
+        }
+
+        private void add(ActivitySecond second, int times) {
+            for (int i = 0; i < times && seconds.size() < ActivityRecorder.SECONDS; i++) {
+                seconds.add(second);
+            }
+        }
+
+        /** The other's buckets may be others; a call counts in the next greater one of ours. */
+        private static ActivitySecond second(String[] words) {
+            long[] durations = new long[BOUNDS.length + 1];
+            for (int i = 2; i < words.length; i++) {
+                int colon = words[i].indexOf(':');
+                long bound = Long.parseLong(words[i].substring(0, colon));
+                int found = Arrays.binarySearch(BOUNDS, bound);
+                durations[found < 0 ? -found - 1 : found] +=
+                        Long.parseLong(words[i].substring(colon + 1));
+            }
+            return new ActivitySecond(Long.parseLong(words[1]), durations);
+        }
+    }
+}

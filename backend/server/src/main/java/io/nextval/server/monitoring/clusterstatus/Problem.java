@@ -1,0 +1,56 @@
+package io.nextval.server.monitoring.clusterstatus;
+
+import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceMemory;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+
+/**
+ * Something that is not well, and that an operator should look at.
+ *
+ * @param subject the node, or the group, that it is about, as in {@code node n2}
+ * @param text what is the matter, in a few words
+ * @param advice what to do
+ * @param largest the sequences that cause a problem with memory; see {@link #textFor}
+ */
+public record Problem(
+        Kind kind, String subject, String text, String advice, List<SequenceMemory> largest) {
+    public Problem(Kind kind, String subject, String text, String advice) {
+        this(kind, subject, text, advice, List.of());
+    }
+
+    /** The text with the names of the sequences that its reader may know of. */
+    public String textFor(Predicate<SequenceInfo> visible) {
+        return MemoryReport.naming(text, largest, visible);
+    }
+
+    /** What programs tell problems apart by; the names do not change. */
+    public enum Kind {
+        /** A node does not answer. */
+        NODE_DOWN,
+        /** A group hands out no numbers. */
+        NO_LEADER,
+        /** A node does not hear of a group's leader, which others do. */
+        LEADER_UNHEARD,
+        /** A group is new, and hands out no numbers yet. */
+        NO_SLOTS,
+        /** A node does not keep up with a group. */
+        NODE_BEHIND,
+        /** The memory budget, or another limit on the state, is nearly used up. */
+        MEMORY_FULL,
+        /** A node's disk is nearly full. */
+        DISK_FULL,
+        /** An fsync on a node's disk is overdue. */
+        DISK_OVERDUE,
+        /** A node's certificate ends soon, or has ended. */
+        CERTIFICATE_ENDS;
+
+        /** As programs see it. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

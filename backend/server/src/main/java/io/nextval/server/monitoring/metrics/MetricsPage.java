@@ -1,0 +1,131 @@
+package io.nextval.server.monitoring.metrics;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.endpoint.http.HttpQuestion;
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.monitoring.instruments.Meters;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.security.auth.SessionUser;
+import io.nextval.server.threads.DaemonThreads;
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import io.prometheus.metrics.expositionformats.ExpositionFormats;
+import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * {@code /metrics}: OpenMetrics or Prometheus' text, as the client asks. Opened and closed by the
+ * node; asked on the event loop of the HTTP port, and answered on a thread that is there only while
+ * somebody asks.
+ */
+public final class MetricsPage implements AutoCloseable {
+    /** Those of the JVM, which all nodes in it share. Made when the first is asked. */
+    private static final class Jvm {
+        static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
+
+        static {
+            JvmMetrics.builder().register(REGISTRY);
+        }
+
+        private Jvm() {}
+    }
+
+    private final ClusterView view;
+    private final MetricsCollector metricsCollector;
+
+    /** The connections of the port are few, and each waits for one answer. */
+    private final ThreadPoolExecutor thread =
+            new ThreadPoolExecutor(
+                    1,
+                    1,
+                    1,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(),
+                    DaemonThreads.named("metrics"));
+
+    /**
+     * @param clusterId of the node's cluster
+     * @param connections how many clients are connected
+     * @param certificateEnds when the first of the node's certificates ends, in seconds since 1970;
+     *     0 without TLS
+     */
+    public MetricsPage(
+            ClusterView view,
+            @Nullable UUID clusterId,
+            Meters meters,
+            IntSupplier connections,
+            LongSupplier certificateEnds) {
+        this.view = view;
+        this.metricsCollector =
+                new MetricsCollector(
+                        view, String.valueOf(clusterId), meters, connections, certificateEnds);
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    /** Answers one request. */
+    public CompletableFuture<HttpReply> answer(HttpQuestion question) {
+        return CompletableFuture.supplyAsync(() -> write(question), thread);
+    }
+
+    private HttpReply write(HttpQuestion question) {
+        List<MetricSnapshot> all =
+                new ArrayList<>(
+                        metricsCollector.metricFamilies(actor(question.user())).snapshots());
+        Jvm.REGISTRY.scrape().forEach(all::add);
+        ExpositionFormatWriter writer =
+                ExpositionFormats.init().findWriter(withoutProtobuf(question.header("accept")));
+        boolean packed = question.header("accept-encoding").contains("gzip");
+        ByteArrayOutputStream body = new ByteArrayOutputStream(1 << 16);
+        try (OutputStream out = packed ? new GZIPOutputStream(body) : body) {
+            writer.write(out, new MetricSnapshots(all));
+        } catch (IOException e) {
+            throw new UncheckedIOException("nothing is written but memory", e);
+        }
+        return new HttpReply(
+                200,
+                writer.getContentType(),
+                body.toByteArray(),
+                packed ? Map.of("content-encoding", "gzip") : Map.of());
+    }
+
+    /** The library would choose protobuf, for which the distribution has no classes. */
+    private static String withoutProtobuf(String accept) {
+        return Stream.of(accept.split(",", -1))
+                .filter(range -> !range.contains("protobuf"))
+                .collect(Collectors.joining(","));
+    }
+
+    /** A user who was dropped a moment ago may nothing. */
+    private Actor actor(SessionUser asking) {
+        if (!asking.loggedIn()) {
+            return Actor.ANYBODY;
+        }
+        return Actor.of(asking.userId(), view.user(asking.userId()));
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,99 @@
+package io.nextval.server.monitoring.page;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.state.view.KnownNode;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Notes who leads a group from now on, and which nodes come to the cluster and leave it: it looks
+ * once a second at what this node knows anyway.
+ */
+final class EventWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(EventWatch.class);
+
+    private final ClusterView view;
+    private final Events events;
+    private final Map<Integer, String> leaders = new HashMap<>();
+    private Map<String, KnownNode> nodes = Map.of();
+    private boolean caughtUp;
+
+    private EventWatch(ClusterView view, Events events) {
+        this.view = view;
+        this.events = events;
+    }
+
+    /** Begins to watch, until the thread ends. */
+    static void begin(ClusterView view, Events events, ScheduledExecutorService thread) {
+        EventWatch watch = new EventWatch(view, events);
+        events.cluster("node " + view.nodeId() + " started", false);
+        var unused = thread.scheduleWithFixedDelay(watch::tryLook, 0, 1, TimeUnit.SECONDS);
+    }
+
+    private void noted(String text) {
+        events.cluster(text, true);
+    }
+
+    private void tryLook() {
+        try {
+            look();
+        } catch (RuntimeException e) { // a group that is being opened again
+            LOG.debug("the next second will tell", e);
+        }
+    }
+
+    private void look() {
+        view.replicas().forEach(this::leader);
+        if (!caughtUp) { // what a starting node reads in the log happened before
+            GroupReplica catalog = view.replicas().get(0);
+            caughtUp = !catalog.leader().isEmpty() && catalog.keepsUp();
+            return;
+        }
+        Map<String, KnownNode> now = new TreeMap<>();
+        view.knownNodes().forEach(node -> now.put(node.record().id(), node));
+        if (!nodes.isEmpty()) {
+            now.values().forEach(this::node);
+            nodes.keySet().stream()
+                    .filter(id -> !now.containsKey(id))
+                    .forEach(id -> noted("node " + id + " was removed"));
+        }
+        nodes = now;
+    }
+
+    /** Who led when this node started is no news. */
+    private void leader(GroupReplica replica) {
+        String leader = replica.leader();
+        String before = leaders.get(replica.group());
+        if (leader.isEmpty() || leader.equals(before)) {
+            return;
+        }
+        leaders.put(replica.group(), leader);
+        if (before != null) {
+            String group = replica.group() == 0 ? "the catalog" : "group " + replica.group();
+            noted("node " + leader + " leads " + group + " in place of " + before);
+        }
+    }
+
+    private void node(KnownNode node) {
+        String id = node.record().id();
+        KnownNode before = nodes.get(id);
+        if (before == null) {
+            noted("node " + id + " joined");
+        } else if (!before.record().incarnation().equals(node.record().incarnation())) {
+            noted("node " + id + " joined with another data directory");
+        } else if (node.leaving() && !before.leaving()) {
+            noted("node " + id + " is being removed");
+        } else if (!before.record().raftAddress().equals(node.record().raftAddress())) {
+            noted("node " + id + " moved to " + node.record().raftAddress());
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.nextval.server.monitoring.page;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.http.HttpPort;
+import io.nextval.server.endpoint.http.HttpQuestion;
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
+import io.nextval.server.monitoring.instruments.Events;
+import io.nextval.server.monitoring.page.SequenceIndex.Row;
+import io.nextval.server.monitoring.page.SequenceIndex.Sequences;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.security.auth.SessionUser;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.threads.DaemonThreads;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The web page of a node, at its HTTP port. What takes longer than a moment is done on a thread of
+ * its own: neither health nor numbers wait for it. Opened and closed by the node.
+ */
+public final class Page implements AutoCloseable {
+    private static final Sequences NONE = new Sequences(List.of(), List.of());
+
+    /** When a node has started, and its callers have found it. */
+    private static final long WARM_UP_SECONDS = 10;
+
+    private final ClusterView view;
+    private final ClusterStatusCollector clusterStatus;
+    private final SequenceIndex sequences;
+
+    /**
+     * Of the port's connections, {@link ServerLimits#HTTP_CONNECTIONS}, each waits for one task.
+     */
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("page"));
+
+    /** Shows the data; what nobody has to wait for is there since {@link #showFiles}. */
+    public Page(
+            HttpPort http, ClusterView view, ClusterStatusCollector clusterStatus, Events events) {
+        this.view = view;
+        this.clusterStatus = clusterStatus;
+        this.sequences = new SequenceIndex(view, thread);
+        EventWatch.begin(view, events, thread);
+        http.show("/api/cluster", this::cluster);
+        http.show("/api/sequences", this::sequences);
+        if (!view.config().embedded()) {
+            var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /** Who looks first would wait until every bit of it was compiled. */
+    private void warmUp() {
+        HttpQuestion question = HttpQuestion.own(Map.of());
+        var unused = cluster(question).thenCombine(sequences(question), (one, other) -> one);
+    }
+
+    /** Shows the page itself, which says that the node is starting until there are data. */
+    public static void showFiles(HttpPort http) {
+        PageFiles.show(http);
+    }
+
+    private CompletableFuture<HttpReply> cluster(HttpQuestion question) {
+        Actor actor = actor(question.user());
+        String user = question.user().loggedIn() ? question.user().userName() : "";
+        // The first look at many sequences takes longer than anybody waits for the rest.
+        Sequences known = sequences.look().exceptionally(problem -> NONE).getNow(NONE);
+        List<SequenceInfo> nearEnds =
+                known.nearEnds().stream()
+                        .map(Row::info)
+                        .filter(info -> SequenceData.mayRead(actor, info))
+                        .toList();
+        return clusterStatus
+                .look()
+                .thenCombine(
+                        clusterStatus.events(),
+                        (report, happened) ->
+                                ClusterData.of(report, nearEnds, happened, user, actor));
+    }
+
+    private CompletableFuture<HttpReply> sequences(HttpQuestion question) {
+        Actor actor = actor(question.user());
+        return sequences
+                .look()
+                .thenApplyAsync(found -> SequenceData.of(found.rows(), question, actor), thread);
+    }
+
+    /** A user who was dropped a moment ago owns nothing and may nothing. */
+    private Actor actor(SessionUser asking) {
+        if (!asking.loggedIn()) {
+            return Actor.ANYBODY;
+        }
+        return Actor.of(asking.userId(), view.user(asking.userId()));
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,113 @@
+package io.nextval.server.monitoring.page;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.view.SequenceInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * All sequences of the cluster as this node knows them, a few seconds old. Any thread.
+ *
+ * <p>To look at all of them for each request would cost too much with a hundred thousand. So one
+ * look serves everybody who asks within some seconds; who asks later gets it as well, while the
+ * next is on its way. When nobody has asked for a minute, it is forgotten.
+ */
+final class SequenceIndex {
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** With a million sequences a look takes longer, and is then as much rarer. */
+    private static final int SHARE_OF_TIME = 20;
+
+    /** Who opens the page after a while gets no old numbers. */
+    private static final long OLD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long KEPT_SECONDS = 60;
+
+    private final ClusterView view;
+    private final Executor thread;
+    private @Nullable CompletableFuture<Sequences> latest;
+    private @Nullable CompletableFuture<Sequences> next;
+    private long lookedNanos;
+    private long freshNanos;
+    private long questions;
+
+    /** A sequence and the group that it lives in. */
+    record Row(SequenceInfo info, int group) {}
+
+    /**
+     * What one look found. Nobody may change the lists.
+     *
+     * @param rows in no order
+     * @param nearEnds see {@link ExhaustionList}
+     */
+    record Sequences(List<Row> rows, List<Row> nearEnds) {}
+
+    /**
+     * @param thread may work for some time
+     */
+    SequenceIndex(ClusterView view, Executor thread) {
+        this.view = view;
+        this.thread = thread;
+    }
+
+    /** What is known, or what is found soon. */
+    synchronized CompletableFuture<Sequences> look() {
+        long now = System.nanoTime();
+        long age = now - lookedNanos;
+        CompletableFuture<Sequences> known = latest;
+        CompletableFuture<Sequences> coming = next;
+        if (coming == null && (known == null || age > freshNanos)) {
+            coming = CompletableFuture.supplyAsync(this::read, thread);
+            next = coming;
+            var unused = coming.whenComplete((rows, problem) -> arrived(problem == null));
+        }
+        long question = ++questions;
+        CompletableFuture.delayedExecutor(KEPT_SECONDS, TimeUnit.SECONDS)
+                .execute(() -> forget(question));
+        return known == null || (coming != null && age > freshNanos + OLD_NANOS)
+                ? Objects.requireNonNull(coming)
+                : known;
+    }
+
+    private synchronized void arrived(boolean read) {
+        latest = read ? next : null;
+        next = null;
+    }
+
+    private synchronized void forget(long question) {
+        if (question == questions) {
+            latest = null;
+        }
+    }
+
+    private Sequences read() {
+        long started = System.nanoTime();
+        List<Row> rows = new ArrayList<>();
+        for (GroupReplica replica : view.replicas()) {
+            if (replica.group() != GroupState.CATALOG_GROUP) {
+                read(replica, rows);
+            }
+        }
+        Sequences found = new Sequences(rows, ExhaustionList.of(rows));
+        long ended = System.nanoTime();
+        synchronized (this) {
+            lookedNanos = ended;
+            freshNanos = Math.max(FRESH_NANOS, (ended - started) * SHARE_OF_TIME);
+        }
+        return found;
+    }
+
+    private static void read(GroupReplica replica, List<Row> rows) {
+        replica.lastKnown(GroupState::sequenceList)
+                .forEach(replica.logTimeMillis(), info -> rows.add(new Row(info, replica.group())));
+    }
+}

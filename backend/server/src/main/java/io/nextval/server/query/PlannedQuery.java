@@ -1,0 +1,150 @@
+package io.nextval.server.query;
+
+import io.nextval.server.query.run.Execution;
+import io.nextval.server.query.run.Operator;
+import io.nextval.server.query.run.SequenceChoice;
+import io.nextval.server.query.time.SessionClock;
+import io.nextval.server.query.time.TimeCasts;
+import io.nextval.server.query.value.QueryException;
+import io.nextval.server.query.value.Types;
+import io.nextval.server.query.view.CatalogView;
+import io.nextval.server.query.view.Relation;
+import io.nextval.server.query.view.Scan;
+import io.nextval.server.state.SequenceName;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.program.ResultColumn;
+
+import org.apache.calcite.rel.type.RelDataType;
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A query that is ready to run, any number of times and on several threads at once.
+ *
+ * @param operator gives the rows
+ * @param columns labels and types of the rows
+ * @param parameters type of each {@code ?}
+ * @param scans what the operator reads
+ */
+record PlannedQuery(
+        Operator operator,
+        List<ResultColumn> columns,
+        List<RelDataType> parameters,
+        List<Scan> scans) {
+
+    Description description() {
+        return new Description(columns, parameters.stream().map(Types::sentNameOf).toList());
+    }
+
+    /** True if schemas or users are needed. */
+    boolean readsCatalog() {
+        return reads(CatalogView.Fill::ofCatalog);
+    }
+
+    /** True if all nodes must be asked how they are. */
+    boolean readsFigures() {
+        return reads(fill -> fill == CatalogView.Fill.FIGURES);
+    }
+
+    /** The names of the sequences whose accounts are needed; null if none are. */
+    @Nullable Predicate<SequenceName> accounts(Execution run) {
+        List<Scan> ofNumbers =
+                scans.stream()
+                        .filter(
+                                scan ->
+                                        scan.relation() instanceof Relation.View view
+                                                && view.view() == CatalogView.NUMBERS)
+                        .toList();
+        return switch (ofNumbers.size()) {
+            case 0 -> null;
+            case 1 -> ofNumbers.get(0).choice().apply(run).test();
+            default -> name -> true;
+        };
+    }
+
+    private boolean reads(Predicate<CatalogView.Fill> fill) {
+        return scans.stream()
+                .anyMatch(
+                        scan ->
+                                scan.relation() instanceof Relation.View view
+                                        && fill.test(view.view().fill()));
+    }
+
+    /**
+     * True if it only lists sequences for people. Of all other views, and of sequences that are
+     * read as tables, programs make statements and numbers, so an old answer would be wrong.
+     */
+    boolean lists() {
+        return scans.stream()
+                .allMatch(
+                        scan ->
+                                scan.relation() instanceof Relation.View view
+                                        && (view.view() == CatalogView.NEXTVAL_SEQUENCES
+                                                || view.view() == CatalogView.PG_SEQUENCES
+                                                || view.view().fill() == CatalogView.Fill.FIGURES
+                                                || view.view().fill() == CatalogView.Fill.HINTS));
+    }
+
+    /** The sequences that are read as tables. */
+    Set<QualifiedName> sequenceTables() {
+        Set<QualifiedName> names = new HashSet<>();
+        for (Scan scan : scans) {
+            if (scan.relation() instanceof Relation.SequenceTable table) {
+                names.add(table.name());
+            }
+        }
+        return names;
+    }
+
+    /** The sequences that are needed, null for all; empty for none. */
+    @Nullable Set<QualifiedName> sequences(Execution run) {
+        Set<QualifiedName> names = sequenceTables();
+        for (Scan scan : scans) {
+            if (scan.relation() instanceof Relation.View view && view.view().fill().ofSequences()) {
+                if (scan.schema() == null || scan.name() == null) {
+                    return null;
+                }
+                Object schema = scan.schema().value(run, new @Nullable Object[0]);
+                Object name = scan.name().value(run, new @Nullable Object[0]);
+                if (schema instanceof String inSchema && name instanceof String called) {
+                    names.add(new QualifiedName(inSchema, called));
+                }
+            }
+        }
+        return names;
+    }
+
+    /** What is needed of all sequences, if {@link #sequences} knows no names. */
+    SequenceChoice choice(Execution run) {
+        List<Scan> ofSequences =
+                scans.stream()
+                        .filter(
+                                scan ->
+                                        !(scan.relation() instanceof Relation.View view)
+                                                || view.view().fill().ofSequences())
+                        .toList();
+        return ofSequences.size() == 1
+                ? ofSequences.get(0).choice().apply(run)
+                : SequenceChoice.ALL;
+    }
+
+    /** Parameters as the types that the query gives them. */
+    List<@Nullable Object> typed(List<@Nullable Object> values, SessionClock clock) {
+        if (values.size() < parameters.size()) {
+            throw new QueryException(
+                    SqlState.WRONG_PARAMETER_COUNT,
+                    "no value for parameter " + (values.size() + 1));
+        }
+        List<@Nullable Object> typed = new ArrayList<>();
+        for (int i = 0; i < parameters.size(); i++) {
+            typed.add(TimeCasts.cast(values.get(i), Types.sentNameOf(parameters.get(i)), clock));
+        }
+        return typed;
+    }
+}

@@ -1,0 +1,381 @@
+package io.nextval.server.query;
+
+import io.nextval.server.command.Privileges;
+import io.nextval.server.monitoring.clusterstatus.ClusterReport;
+import io.nextval.server.monitoring.instruments.Events.Event;
+import io.nextval.server.query.run.CatalogSource;
+import io.nextval.server.query.run.CatalogState;
+import io.nextval.server.query.run.Execution;
+import io.nextval.server.query.run.Operator;
+import io.nextval.server.query.run.QueryData;
+import io.nextval.server.query.run.SequenceChoice;
+import io.nextval.server.query.run.SequenceRow;
+import io.nextval.server.query.run.SessionInfo;
+import io.nextval.server.query.time.SessionClock;
+import io.nextval.server.query.time.TimeCasts;
+import io.nextval.server.query.value.Budget;
+import io.nextval.server.query.value.NamedOid;
+import io.nextval.server.query.value.QueryException;
+import io.nextval.server.query.value.QueryLimits;
+import io.nextval.server.query.value.SentBytes;
+import io.nextval.server.query.value.Texts;
+import io.nextval.server.query.view.CatalogView;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.view.SequenceAccounts;
+import io.nextval.server.text.NearestName;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.Query;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Result;
+import io.nextval.wire.program.ResultColumn;
+
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Plans and runs queries. In three steps, of which only the second waits, and on no thread: the
+ * plan says what must be read, the source reads it, the plan runs over it.
+ */
+final class QueryEngine {
+    /** Nearly every name is near to a shorter one. */
+    private static final int HINTED_CHARS_MIN = 3;
+
+    private final CatalogSource source;
+    private final Executor threads;
+    private final Clock clock;
+    private final PlanCache plans;
+
+    /**
+     * @param threads where plans are made and run
+     * @param clock gives {@code now()}
+     */
+    QueryEngine(CatalogSource source, PlanCache plans, Executor threads, Clock clock) {
+        this.plans = plans;
+        this.source = source;
+        this.threads = threads;
+        this.clock = clock;
+    }
+
+    PlanCache plans() {
+        return plans;
+    }
+
+    CatalogSource source() {
+        return source;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose hands the inner one on
+    CompletableFuture<Result> run(
+            Query query, List<@Nullable Object> parameters, SessionInfo session) {
+        return CompletableFuture.supplyAsync(() -> prepare(query, parameters, session), threads)
+                .thenCompose(prepared -> prepared);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose hands the inner one on
+    private CompletableFuture<Result> prepare(
+            Query query, List<@Nullable Object> parameters, SessionInfo session) {
+        PlannedQuery plan;
+        try {
+            plan = plans.plan(query, session.schema());
+        } catch (QueryException e) {
+            return missingFirst(query, session, e).thenCompose(CompletableFuture::failedFuture);
+        } catch (SqlException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        try {
+            List<@Nullable Object> typed =
+                    plan.typed(parameters, new SessionClock(session.zone(), now()));
+            Execution before = run(typed, session, QueryData.EMPTY);
+            Set<QualifiedName> names = plan.sequences(before);
+            SequenceChoice choice = names == null ? plan.choice(before) : SequenceChoice.ALL;
+            Set<Integer> old = new ConcurrentSkipListSet<>();
+            CatalogSource from = plan.lists() ? source.orLastKnown(old::add, threads) : source;
+            return read(from, plan, names, choice, plan.accounts(before))
+                    .thenApply(snapshot -> execute(query, plan, typed, session, snapshot))
+                    .thenCompose(rows -> rows)
+                    .thenApply(result -> old.isEmpty() ? result : withWarning(result, old));
+        } catch (QueryException e) {
+            return CompletableFuture.failedFuture(e.toSqlException(query.text()));
+        }
+    }
+
+    private static Result withWarning(Result result, Set<Integer> old) {
+        String warning =
+                "this is what the node knew last, and may be old: no leader in group "
+                        + String.join(", ", old.stream().map(String::valueOf).toList())
+                        + "; look whether a majority of the nodes runs";
+        return new Result(
+                result.columns(),
+                result.rows(),
+                result.updateCount(),
+                List.of(new Notice(SqlState.MAY_BE_OLD, warning)));
+    }
+
+    private Execution run(
+            List<@Nullable Object> parameters, SessionInfo session, QueryData snapshot) {
+        return new Execution(
+                parameters,
+                session,
+                snapshot,
+                new Budget(QueryLimits.RUN_MILLIS_MAX, QueryLimits.HELD_BYTES_MAX),
+                now());
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MICROS);
+    }
+
+    private record Observed(ClusterReport figures, List<Event> events) {}
+
+    private CompletableFuture<QueryData> read(
+            CatalogSource source,
+            PlannedQuery plan,
+            @Nullable Set<QualifiedName> names,
+            SequenceChoice choice,
+            @Nullable Predicate<SequenceName> accounts) {
+        CompletableFuture<Supplier<List<SequenceRow>>> sequences =
+                names == null
+                        ? source.chosen(choice)
+                        : names.isEmpty()
+                                ? CompletableFuture.completedFuture(List::of)
+                                : source.sequences(names).thenApply(rows -> () -> rows);
+        CompletableFuture<CatalogState> catalog =
+                plan.readsCatalog()
+                        ? source.catalogState()
+                        : CompletableFuture.completedFuture(CatalogState.EMPTY);
+        CompletableFuture<Supplier<List<SequenceAccounts>>> numbers =
+                accounts == null
+                        ? CompletableFuture.completedFuture(List::of)
+                        : source.accounts(accounts);
+        CompletableFuture<Observed> observed =
+                plan.readsFigures()
+                        ? source.figures().thenCombine(source.events(), Observed::new)
+                        : CompletableFuture.completedFuture(
+                                new Observed(ClusterReport.EMPTY, List.of()));
+        // The rows are made last, by the thread that runs the query: those that wait hold none.
+        return CompletableFuture.allOf(sequences, catalog, numbers, observed)
+                .thenApplyAsync(
+                        all ->
+                                snapshot(source, sequences.join().get(), catalog.join())
+                                        .with(numbers.join().get())
+                                        .with(observed.join().figures, observed.join().events),
+                        threads);
+    }
+
+    private CompletableFuture<Result> execute(
+            Query query,
+            PlannedQuery plan,
+            List<@Nullable Object> parameters,
+            SessionInfo session,
+            QueryData snapshot) {
+        for (QualifiedName name : plan.sequenceTables()) {
+            SequenceRow row = snapshot.sequence(name);
+            if (row == null) {
+                return missing(query, session, name).thenCompose(CompletableFuture::failedFuture);
+            } else if (!session.actor().may(Privileges.SELECT, row.info())) {
+                return CompletableFuture.failedFuture(denied(name));
+            }
+        }
+        try {
+            Execution run = run(parameters, session, snapshot);
+            return CompletableFuture.completedFuture(
+                    new Result(plan.columns(), rows(plan, run), -1, List.of()));
+        } catch (QueryException e) {
+            QualifiedName missing = e.missing();
+            if (missing != null) {
+                return missing(missing, session, 0).thenCompose(CompletableFuture::failedFuture);
+            }
+            return CompletableFuture.failedFuture(e.toSqlException(query.text()));
+        } catch (StackOverflowError e) {
+            return CompletableFuture.failedFuture(
+                    new SqlException(
+                            SqlState.TOO_COMPLEX,
+                            "the statement is too deeply nested to be run",
+                            "",
+                            "",
+                            0));
+        }
+    }
+
+    private static SqlException denied(QualifiedName name) {
+        return new SqlException(
+                SqlState.INSUFFICIENT_PRIVILEGE,
+                "permission denied for sequence " + name.name(),
+                "",
+                "",
+                0);
+    }
+
+    private static List<List<@Nullable Object>> rows(PlannedQuery plan, Execution run) {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        long bytes = 0;
+        Operator.Cursor cursor = plan.operator().open(run);
+        for (@Nullable Object @Nullable [] row = cursor.next(); row != null; row = cursor.next()) {
+            run.budget().step();
+            bytes += SentBytes.of(row);
+            if (rows.size() == QueryLimits.ROWS_MAX) {
+                throw tooLarge(QueryLimits.ROWS_MAX + " rows");
+            }
+            if (bytes > QueryLimits.RESULT_BYTES_MAX) {
+                throw tooLarge((QueryLimits.RESULT_BYTES_MAX >> 20) + " MB");
+            }
+            List<@Nullable Object> values = new ArrayList<>(row.length);
+            for (Object value : row) {
+                values.add(sent(value, plan.columns().get(values.size()), run));
+            }
+            rows.add(values);
+        }
+        return rows;
+    }
+
+    /** Dates, timestamps without a zone and intervals travel as texts, which every driver reads. */
+    private static @Nullable Object sent(
+            @Nullable Object value, ResultColumn column, Execution run) {
+        if (value instanceof NamedOid named) {
+            return column.typeName().equals("text") ? named.name() : (Object) named.oid();
+        }
+        return value instanceof Instant ? value : TimeCasts.shown(value, run.clock());
+    }
+
+    private static QueryException tooLarge(String limit) {
+        return new QueryException(
+                SqlState.PROGRAM_LIMIT,
+                "the result has more than " + limit,
+                "use WHERE or LIMIT and OFFSET to read it in parts");
+    }
+
+    /** A name after FROM that does not exist comes before anything else that is wrong. */
+    CompletableFuture<SqlException> missingFirst(
+            Query query, SessionInfo session, QueryException problem) {
+        SqlException otherwise = problem.toSqlException(query.text());
+        otherwise.initCause(problem);
+        Set<QualifiedName> names;
+        try {
+            names = PlanCache.sequenceNames(query, session.schema()).keySet();
+        } catch (SqlException e) {
+            return CompletableFuture.completedFuture(e);
+        } catch (QueryException known) {
+            return CompletableFuture.completedFuture(otherwise);
+        }
+        if (names.isEmpty()) {
+            return CompletableFuture.completedFuture(otherwise);
+        }
+        return source.sequences(new HashSet<>(names))
+                .thenCompose(
+                        rows -> {
+                            for (QualifiedName name : names) {
+                                if (rows.stream().noneMatch(row -> is(row, name))) {
+                                    return missing(query, session, name);
+                                }
+                            }
+                            return CompletableFuture.completedFuture(otherwise);
+                        })
+                .exceptionally(unavailable -> otherwise);
+    }
+
+    static boolean is(SequenceRow row, QualifiedName name) {
+        return row.name().equals(name.name()) && row.schema().equals(name.schema());
+    }
+
+    private CompletableFuture<SqlException> missing(
+            Query query, SessionInfo session, QualifiedName name) {
+        try {
+            Map<QualifiedName, SqlParserPos> places =
+                    PlanCache.sequenceNames(query, session.schema());
+            return missing(name, session, PlanCache.offset(query, places.get(name)));
+        } catch (SqlException e) {
+            return CompletableFuture.completedFuture(e);
+        }
+    }
+
+    /** The error for a sequence that is not there, with the name that was probably meant. */
+    CompletableFuture<SqlException> missing(QualifiedName name, SessionInfo session, int position) {
+        return source.chosen(SequenceChoice.ALL)
+                .thenApplyAsync(Supplier::get, threads)
+                .handle((rows, problem) -> rows == null ? List.<SequenceRow>of() : rows)
+                .thenApply(rows -> missing(name, session, rows, position));
+    }
+
+    /** Rows with what this node believes beside them. */
+    QueryData hints(List<SequenceRow> rows) {
+        return snapshot(source, rows, CatalogState.EMPTY);
+    }
+
+    private static QueryData snapshot(
+            CatalogSource source, List<SequenceRow> rows, CatalogState catalog) {
+        return new QueryData(
+                rows,
+                catalog,
+                source.nodes(),
+                source.groups(),
+                source.slots(),
+                source.settings(),
+                ClusterReport.EMPTY,
+                List.of(),
+                List.of());
+    }
+
+    static SqlException missing(
+            QualifiedName name, SessionInfo session, List<SequenceRow> rows, int position) {
+        boolean inSession = session.schema().equals(name.schema());
+        String shown = inSession ? name.name() : name.schema() + "." + name.name();
+        List<String> known = CatalogView.names();
+        for (CatalogView view : CatalogView.values()) {
+            if (view.schema().equals(CatalogView.PG_SEQUENCES.schema())) {
+                known.add(view.viewName());
+            }
+        }
+        for (SequenceRow row : rows) {
+            known.add(
+                    row.schema().equals(session.schema())
+                            ? row.name()
+                            : row.schema() + "." + row.name());
+        }
+        String hint =
+                viewNamed(name.name())
+                        .or(
+                                () ->
+                                        name.name().length() < HINTED_CHARS_MIN
+                                                ? Optional.empty()
+                                                : NearestName.of(shown, known))
+                        .map(
+                                near ->
+                                        near.equalsIgnoreCase(name.name())
+                                                ? SimilarName.hint(
+                                                        new QualifiedName(null, near), name.name())
+                                                : "did you mean " + near + "?")
+                        .orElse("");
+        return new SqlException(
+                SqlState.UNDEFINED_TABLE,
+                "relation \"" + Texts.shorten(shown) + "\" does not exist",
+                "",
+                hint,
+                position);
+    }
+
+    private static Optional<String> viewNamed(String name) {
+        for (CatalogView view : CatalogView.values()) {
+            if (view.viewName().equals(name)) {
+                return Optional.of(view.schema() + "." + name);
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,27 @@
+package io.nextval.server.query;
+
+import io.nextval.sql.QualifiedName;
+
+import java.util.Locale;
+
+/** The hint at a sequence that was probably meant by a name that does not exist. Stateless. */
+public final class SimilarName {
+    private SimilarName() {}
+
+    /**
+     * Asks whether the sequence was meant, as it is written in SQL, and tells how names get their
+     * case if that is all that differs.
+     *
+     * @param asked the name that does not exist, without its schema
+     */
+    public static String hint(QualifiedName meant, String asked) {
+        String question = "did you mean " + meant.toSql() + "?";
+        if (!meant.name().equalsIgnoreCase(asked)) {
+            return question;
+        }
+        return question
+                + (asked.equals(asked.toLowerCase(Locale.ROOT))
+                        ? " Names without quotes are lower case here."
+                        : " Names in quotes keep their case.");
+    }
+}

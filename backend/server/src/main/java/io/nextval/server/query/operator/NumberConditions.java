@@ -1,0 +1,174 @@
+package io.nextval.server.query.operator;
+
+import io.nextval.server.query.run.Execution;
+import io.nextval.server.query.run.NumberChoice;
+import io.nextval.server.query.run.Operator.Scalar;
+import io.nextval.server.query.run.SequenceChoice;
+import io.nextval.server.query.view.CatalogView;
+import io.nextval.server.state.view.Account;
+
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexDynamicParam;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a query says about the rows of {@code nextval.numbers}, so that of millions only those are
+ * made that it needs: names of sequences, bounds of the number, that it is open, and a LIMIT of
+ * rows by number or by time. The operators do all of it once more, so this only has to keep enough.
+ */
+final class NumberConditions {
+    private static final CatalogView VIEW = CatalogView.NUMBERS;
+    private static final int NUMBER = VIEW.column("number");
+    private static final int STATE = VIEW.column("state");
+    private static final int DRAWN = VIEW.column("drawn_at");
+
+    private static final Set<SqlKind> BOUNDS =
+            EnumSet.of(
+                    SqlKind.EQUALS,
+                    SqlKind.LESS_THAN,
+                    SqlKind.LESS_THAN_OR_EQUAL,
+                    SqlKind.GREATER_THAN,
+                    SqlKind.GREATER_THAN_OR_EQUAL);
+
+    /** A comparison of the number with a value. */
+    private record Bound(SqlKind kind, Scalar value) {}
+
+    /** Which rows come first, and how many are wanted. */
+    private record First(
+            boolean descending, boolean byTime, @Nullable Scalar offset, @Nullable Scalar limit) {}
+
+    private final NameConditions names;
+    private final List<Bound> bounds = new ArrayList<>();
+    private final List<Scalar> states = new ArrayList<>();
+    private final @Nullable First first;
+
+    /**
+     * @param sort a LIMIT of the rows that fulfil the conditions, null if there is none
+     */
+    NumberConditions(
+            List<RexNode> conditions, @Nullable Sort sort, RexBuilder rex, Scalars scalars) {
+        List<RexNode> all = new ArrayList<>();
+        for (RexNode condition : conditions) {
+            all.addAll(RelOptUtil.conjunctions(RexUtil.expandSearch(rex, null, condition)));
+        }
+        names = NameConditions.of(VIEW, all, null, scalars);
+        boolean complete = true;
+        for (RexNode condition : all) {
+            complete &= isTaken(condition, scalars) || NameConditions.isOfNames(condition, 0);
+        }
+        first = complete && sort != null ? first(sort, scalars) : null;
+    }
+
+    private boolean isTaken(RexNode condition, Scalars scalars) {
+        if (!(condition instanceof RexCall call) || call.getOperands().size() != 2) {
+            return false;
+        }
+        RexNode left = call.getOperands().get(0);
+        RexNode right = call.getOperands().get(1);
+        if (isKnown(left)) {
+            return isTaken(call.getKind().reverse(), right, scalars.build(left));
+        }
+        return isKnown(right) && isTaken(call.getKind(), left, scalars.build(right));
+    }
+
+    private static boolean isKnown(RexNode node) {
+        RexNode value = RexUtil.removeCast(node);
+        return value instanceof RexLiteral || value instanceof RexDynamicParam;
+    }
+
+    private boolean isTaken(SqlKind kind, RexNode column, Scalar value) {
+        if (!(column instanceof RexInputRef ref)) {
+            return false;
+        } else if (ref.getIndex() == STATE && kind == SqlKind.EQUALS) {
+            return states.add(value);
+        }
+        return ref.getIndex() == NUMBER
+                && BOUNDS.contains(kind)
+                && bounds.add(new Bound(kind, value));
+    }
+
+    /** Numbers differ in a sequence, so what comes behind one in ORDER BY does not matter. */
+    private static @Nullable First first(Sort sort, Scalars scalars) {
+        for (RelFieldCollation field : sort.getCollation().getFieldCollations()) {
+            int column = NameConditions.source(sort.getInput(), field.getFieldIndex());
+            if (column == NUMBER
+                    || (column == DRAWN && sort.getCollation().getFieldCollations().size() == 1)) {
+                return new First(
+                        field.getDirection().isDescending(),
+                        column == DRAWN,
+                        sort.offset == null ? null : scalars.build(sort.offset),
+                        sort.fetch == null ? null : scalars.build(sort.fetch));
+            } else if (column != 0 && column != 1) {
+                return null;
+            }
+        }
+        return null;
+    }
+
+    SequenceChoice names(Execution run) {
+        return names.choice(run);
+    }
+
+    NumberChoice choice(Execution run) {
+        long least = Long.MIN_VALUE;
+        long greatest = Long.MAX_VALUE;
+        boolean exact = true;
+        for (Bound bound : bounds) {
+            if (!(bound.value.value(run, new @Nullable Object[0]) instanceof Long value)) {
+                exact = false; // a fraction, or NULL
+                continue;
+            }
+            switch (bound.kind) {
+                case GREATER_THAN -> {
+                    least = Math.max(least, value + 1);
+                    exact &= value != Long.MAX_VALUE;
+                }
+                case LESS_THAN -> {
+                    greatest = Math.min(greatest, value - 1);
+                    exact &= value != Long.MIN_VALUE;
+                }
+                case GREATER_THAN_OR_EQUAL -> least = Math.max(least, value);
+                case LESS_THAN_OR_EQUAL -> greatest = Math.min(greatest, value);
+                default -> {
+                    least = Math.max(least, value);
+                    greatest = Math.min(greatest, value);
+                }
+            }
+        }
+        boolean open = false;
+        for (Scalar state : states) {
+            boolean isOpen =
+                    Account.State.OPEN.word().equals(state.value(run, new @Nullable Object[0]));
+            open |= isOpen;
+            exact &= isOpen;
+        }
+        long most = Long.MAX_VALUE;
+        if (first != null && exact) {
+            long skipped = Operators.offset(run, first.offset);
+            long wanted = Operators.limit(run, first.limit);
+            most = wanted > Long.MAX_VALUE - skipped ? Long.MAX_VALUE : skipped + wanted;
+        }
+        return new NumberChoice(
+                names.choice(run).test(),
+                least,
+                greatest,
+                open,
+                most,
+                first != null && first.descending,
+                first != null && first.byTime);
+    }
+}

@@ -1,0 +1,36 @@
+package io.nextval.server.query.run;
+
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceList;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The sequences that a group has.
+ *
+ * @param group its number
+ * @param all with what was done before the query
+ */
+public record GroupSequences(int group, SequenceList all) {
+    private static final Comparator<SequenceRow> BY_NAME =
+            Comparator.comparing(SequenceRow::schema).thenComparing(SequenceRow::name);
+
+    /** Those of all groups that are chosen, by schema and name. Takes a while if there are many. */
+    public static List<SequenceRow> rows(List<GroupSequences> groups, SequenceChoice choice) {
+        List<SequenceRow> rows = new ArrayList<>();
+        for (GroupSequences group : groups) {
+            for (SequenceInfo info :
+                    group.all.first(choice.test(), choice.order(), choice.most())) {
+                rows.add(new SequenceRow(info, group.group));
+            }
+        }
+        if (rows.size() > choice.most()) {
+            rows.sort(Comparator.comparing(row -> row.info().fullName(), choice.order()));
+            rows.subList((int) choice.most(), rows.size()).clear();
+        }
+        rows.sort(BY_NAME);
+        return rows;
+    }
+}

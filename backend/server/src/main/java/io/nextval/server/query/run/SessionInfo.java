@@ -1,0 +1,43 @@
+package io.nextval.server.query.run;
+
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+
+/**
+ * What a query knows of the session that sent it.
+ *
+ * @param schema the session's schema: where names without a schema are looked up after pg_catalog
+ * @param user value of {@code current_user}
+ * @param database value of {@code current_catalog}
+ * @param actor whom it acts for
+ * @param zone the time zone in which dates are read and computed
+ */
+public record SessionInfo(String schema, String user, String database, Actor actor, ZoneId zone) {
+    /** A session in UTC. */
+    public SessionInfo(String schema, String user, String database, Actor actor) {
+        this(schema, user, database, actor, ZoneOffset.UTC);
+    }
+
+    /** A session that nobody logged in to, so that it may read everything. */
+    public SessionInfo(String schema, String user, String database) {
+        this(schema, user, database, Actor.ANYBODY);
+    }
+
+    /** The same session in the time zone that a client names. */
+    public SessionInfo in(String timeZone) throws SqlException {
+        try {
+            return new SessionInfo(schema, user, database, actor, ZoneId.of(timeZone));
+        } catch (DateTimeException e) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "the session's time zone is not known to this node",
+                    "",
+                    "Use SET TIME ZONE with a name such as UTC or Europe/Berlin.",
+                    0);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.nextval.server.query.value;
+
+import io.nextval.sql.SqlState;
+
+import java.util.function.LongSupplier;
+
+/**
+ * When planning a query must end. One thread, one plan. Calcite cannot be told to stop, so what it
+ * calls of ours looks here.
+ */
+public final class PlanDeadline {
+    private final long millis;
+    private final LongSupplier nanoTime;
+    private final long endNanos;
+
+    public PlanDeadline(long millis, LongSupplier nanoTime) {
+        this.millis = millis;
+        this.nanoTime = nanoTime;
+        this.endNanos = nanoTime.getAsLong() + millis * 1_000_000;
+    }
+
+    /**
+     * Does nothing while there is time.
+     *
+     * @throws QueryException 54001 after that, 57014 if the thread was interrupted
+     */
+    public void check() {
+        if (nanoTime.getAsLong() - endNanos > 0) {
+            throw new QueryException(
+                    SqlState.TOO_COMPLEX,
+                    "planning the query takes longer than " + millis + " ms",
+                    "read fewer tables, columns or expressions at once");
+        }
+        if (Thread.currentThread().isInterrupted()) {
+            throw new QueryException(
+                    SqlState.QUERY_CANCELED, "canceling statement because the node closes");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.nextval.server.query.value;
+
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+/** Carries an SQL error through Calcite's and our own call chains, which declare none. */
+public final class QueryException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final String sqlState;
+    private final String detail;
+    private final String hint;
+    private final transient int line;
+    private final transient int column;
+    private final transient @Nullable QualifiedName missing;
+
+    public QueryException(String sqlState, String message) {
+        this(sqlState, message, "", 0, 0);
+    }
+
+    public QueryException(String sqlState, String message, String hint) {
+        this(sqlState, message, hint, 0, 0);
+    }
+
+    /**
+     * @param line of the place in the statement, 1-based; 0 for none
+     * @param column of the place in the statement, 1-based
+     */
+    public QueryException(String sqlState, String message, String hint, int line, int column) {
+        this(sqlState, message, hint, line, column, null);
+    }
+
+    private QueryException(
+            String sqlState,
+            String message,
+            String hint,
+            int line,
+            int column,
+            @Nullable QualifiedName missing) {
+        super(message, null, true, false);
+        this.sqlState = sqlState;
+        this.detail = "";
+        this.hint = hint;
+        this.line = line;
+        this.column = column;
+        this.missing = missing;
+    }
+
+    /** What PostgreSQL has and this catalog has not. */
+    public static QueryException notSupported(String what) {
+        return new QueryException(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported");
+    }
+
+    /** A relation that a value of the query names, and that does not exist. */
+    public static QueryException missing(QualifiedName name) {
+        String message = "relation \"" + Texts.shorten(name.toSql()) + "\" does not exist";
+        return new QueryException(SqlState.UNDEFINED_TABLE, message, "", 0, 0, name);
+    }
+
+    /** Returns the relation that does not exist, if this is why. */
+    public @Nullable QualifiedName missing() {
+        return missing;
+    }
+
+    /** Returns the place's line, 0 for none. */
+    public int line() {
+        return line;
+    }
+
+    /** Returns the place's column in its line. */
+    public int column() {
+        return column;
+    }
+
+    /** Returns the same error at another place. */
+    public QueryException at(int newLine, int newColumn) {
+        QueryException moved =
+                new QueryException(
+                        sqlState, String.valueOf(getMessage()), hint, newLine, newColumn);
+        moved.addSuppressed(this);
+        return moved;
+    }
+
+    public String sqlState() {
+        return sqlState;
+    }
+
+    /** Returns the error as the user gets it. */
+    public SqlException toSqlException(String text) {
+        return new SqlException(
+                sqlState,
+                String.valueOf(getMessage()),
+                detail,
+                hint,
+                line == 0 ? 0 : Offsets.of(text, line, column) + 1);
+    }
+}

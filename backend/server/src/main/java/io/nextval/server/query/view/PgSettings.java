@@ -1,0 +1,103 @@
+package io.nextval.server.query.view;
+
+import io.nextval.server.config.ServerVersion;
+import io.nextval.server.query.run.Execution;
+import io.nextval.server.query.value.QueryException;
+import io.nextval.server.query.value.Texts;
+import io.nextval.sql.Identifier;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The rows of {@code pg_settings}: what never changes, and tools ask for. The variables of a
+ * session are its driver's; SHOW tells them.
+ */
+public final class PgSettings {
+    private record Fixed(String name, String value, String type, String description) {}
+
+    private static final List<Fixed> FIXED =
+            List.of(
+                    new Fixed("integer_datetimes", "on", "bool", "Times are whole numbers."),
+                    new Fixed("max_identifier_length", "63", "integer", "Bytes of a name."),
+                    new Fixed(
+                            "password_encryption",
+                            "scram-sha-256",
+                            "enum",
+                            "Of a password, only a verifier of SCRAM-SHA-256 is kept."),
+                    new Fixed("server_encoding", "UTF8", "string", "Encoding of names."),
+                    new Fixed(
+                            "server_version",
+                            ServerVersion.current(),
+                            "string",
+                            "Version of the node that answers."),
+                    new Fixed(
+                            "standard_conforming_strings",
+                            "on",
+                            "bool",
+                            "Backslashes in '…' are ordinary characters."));
+
+    private PgSettings() {}
+
+    static Stream<@Nullable Object[]> rows() {
+        return FIXED.stream().map(PgSettings::row);
+    }
+
+    /** Returns the value of a setting that never changes, or null if there is none. */
+    public static @Nullable String fixed(String name) {
+        return FIXED.stream()
+                .filter(setting -> setting.name().equalsIgnoreCase(name))
+                .map(Fixed::value)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /**
+     * {@code current_setting}.
+     *
+     * @param arguments the name, and perhaps whether NULL is wanted for one that is not known
+     */
+    public static @Nullable String value(String name, @Nullable Object[] arguments, Execution run) {
+        String wanted = name.toLowerCase(Locale.ROOT);
+        if (wanted.equals("search_path")) {
+            return Identifier.quoteIfNeeded(run.session().schema());
+        }
+        String fixed = fixed(wanted);
+        if (fixed != null) {
+            return fixed;
+        }
+        if (arguments.length > 1 && Boolean.TRUE.equals(arguments[1])) {
+            return null;
+        }
+        throw new QueryException(
+                SqlState.UNDEFINED_OBJECT,
+                "unrecognized configuration parameter \"" + Texts.shorten(name) + '"',
+                "SHOW tells the variables of the session");
+    }
+
+    private static @Nullable Object[] row(Fixed s) {
+        return new @Nullable Object[] {
+            s.name(),
+            s.value(),
+            null,
+            "Preset Options",
+            s.description(),
+            null,
+            "internal",
+            s.type(),
+            "default",
+            null,
+            null,
+            null,
+            s.value(),
+            s.value(),
+            null,
+            null,
+            false
+        };
+    }
+}

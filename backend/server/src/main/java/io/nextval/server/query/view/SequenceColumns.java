@@ -1,0 +1,93 @@
+package io.nextval.server.query.view;
+
+import io.nextval.server.query.run.Execution;
+import io.nextval.server.query.run.SequenceRow;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.Interval;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/**
+ * The columns of {@code nextval.sequences}. There are many, and may be a hundred thousand rows, so
+ * only those are filled that a query uses. Stateless.
+ */
+final class SequenceColumns {
+    private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
+
+    /** So many hundredths of a percent fit into 64 bits; of a long list, most are below. */
+    private static final long FEW = Long.MAX_VALUE / 10_000 - 1;
+
+    private SequenceColumns() {}
+
+    static @Nullable Object[] row(SequenceRow s, Execution run, int[] columns, int width) {
+        @Nullable Object[] row = new @Nullable Object[width];
+        for (int column : columns) {
+            row[column] = value(column, s, run);
+        }
+        return row;
+    }
+
+    private static @Nullable Object value(int column, SequenceRow s, Execution run) {
+        SequenceDefinition d = s.definition();
+        return switch (column) {
+            case 0 -> s.schema();
+            case 1 -> s.name();
+            case 2 -> CatalogRows.strictness(d);
+            case 3 -> d.cache();
+            case 4 -> CatalogRows.lastValue(s, run);
+            case 6 -> s.info().epoch();
+            case 7 -> (long) Slots.of(s.schema(), s.name());
+            case 8 -> (long) s.group();
+            case 9 -> CatalogRows.known(run.snapshot().leader(s.group()));
+            case 10 -> d.dataType().sqlName();
+            case 11 -> d.start();
+            case 12 -> d.increment();
+            case 13 -> d.minValue();
+            case 14 -> d.maxValue();
+            case 15 -> d.cycle();
+            case 16 -> s.info().comment();
+            default -> CatalogRows.mayRead(s, run) ? ofUse(column, s) : null;
+        };
+    }
+
+    /** What tells how the sequence is used is for those who may read it. */
+    private static @Nullable Object ofUse(int column, SequenceRow s) {
+        SequenceInfo info = s.info();
+        return switch (column) {
+            case 5 -> percentUsed(s);
+            case 17 -> new BigDecimal(info.numbersLeft());
+            case 18 -> info.drawnLastHour();
+            case 19 -> info.drawnLastDay();
+            case 20 -> info.secondsLeftByHour();
+            case 21 -> info.secondsLeftByDay();
+            case 22 -> TimeLeft.text(info);
+            case 23 -> Interval.text(info.definition().keepKeysSeconds());
+            default -> throw new IllegalArgumentException("column " + column);
+        };
+    }
+
+    /** How much of the way from one bound to the other lies behind the sequence, in percent. */
+    static BigDecimal percentUsed(SequenceRow s) {
+        SequenceDefinition d = s.definition();
+        boolean up = d.increment() > 0;
+        long steps = up ? s.lastValue() - d.minValue() : d.maxValue() - s.lastValue();
+        long whole = d.maxValue() - d.minValue();
+        int called = s.isCalled() ? 1 : 0;
+        if (steps >= 0 && steps < FEW && whole > 0 && whole < Long.MAX_VALUE) {
+            return BigDecimal.valueOf((steps + called) * 10_000 / (whole + 1), 2);
+        }
+        BigDecimal last = BigDecimal.valueOf(s.lastValue());
+        BigDecimal min = BigDecimal.valueOf(d.minValue());
+        BigDecimal max = BigDecimal.valueOf(d.maxValue());
+        BigDecimal used =
+                (up ? last.subtract(min) : max.subtract(last)).add(BigDecimal.valueOf(called));
+        BigDecimal all = max.subtract(min).add(BigDecimal.ONE);
+        return used.multiply(HUNDRED).divide(all, 2, RoundingMode.DOWN);
+    }
+}

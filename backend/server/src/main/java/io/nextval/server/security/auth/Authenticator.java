@@ -1,0 +1,211 @@
+package io.nextval.server.security.auth;
+
+import com.ongres.scram.common.ScramFunctions;
+import com.ongres.scram.common.ScramMechanism;
+
+import io.nextval.server.config.Auth;
+import io.nextval.server.config.SecurityConfig;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Says who a client is, by the setting {@code auth}. One for each node; any thread, never blocks.
+ *
+ * <p>A user that does not exist is challenged with a mock verifier, as in PostgreSQL. Its salt must
+ * be the same at every try and at every node, or trying twice would tell who exists; so it is made
+ * of the name and of a secret that all nodes share: the keys of the oldest user that has a
+ * password. It wants as many iterations as one of the users, picked by the name, so that strangers
+ * have each count about as often as users have it, and none tells who exists.
+ */
+public final class Authenticator {
+    private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
+    private static final int SALT_BYTES = 16;
+
+    private final Auth auth;
+    private final LoginUsers accounts;
+    private final FailedLogins failedLogins = new FailedLogins();
+    private final byte[] ownSecret = new byte[32];
+
+    public Authenticator(SecurityConfig config, LoginUsers accounts) {
+        this.auth = config.auth();
+        this.accounts = accounts;
+        new SecureRandom().nextBytes(ownSecret);
+    }
+
+    /** How clients show who they are. */
+    public Auth auth() {
+        return auth;
+    }
+
+    /**
+     * Identifies a client that needs no password, by its name or by its certificate. The future
+     * fails with a {@link LoginException}.
+     */
+    public CompletableFuture<SessionUser> identify(LoginConnection connection, String user) {
+        return auth == Auth.CERT ? certified(connection, user) : trusted(user);
+    }
+
+    /**
+     * Identifies a client by the name that it gives. A connection that acts for no user may do
+     * everything as long as it lives, so it does so only if it is certain that no user has the
+     * name.
+     */
+    private CompletableFuture<SessionUser> trusted(String user) {
+        if (user.isEmpty()) {
+            return CompletableFuture.completedFuture(SessionUser.nobody(user));
+        }
+        if (!accounts.ready()) {
+            return CompletableFuture.failedFuture(starting());
+        }
+        LoginUser known = find(accounts.known(), user);
+        if (known != null) {
+            return CompletableFuture.completedFuture(sessionUser(known, user));
+        }
+        return accounts.now()
+                .thenApply(now -> admitted(sessionUser(find(now, user), user)))
+                .exceptionallyCompose(unanswered -> CompletableFuture.failedFuture(unsure(user)));
+    }
+
+    private SessionUser admitted(SessionUser user) {
+        accounts.loginSucceeded();
+        return user;
+    }
+
+    private static SessionUser sessionUser(@Nullable LoginUser account, String user) {
+        return account == null
+                ? SessionUser.nobody(user)
+                : new SessionUser(account.id(), account.name());
+    }
+
+    private static LoginException unsure(String user) {
+        return LoginException.starting(
+                "nobody can say now whether there is a user \"" + user + "\"; try again soon");
+    }
+
+    private CompletableFuture<SessionUser> certified(LoginConnection connection, String user) {
+        boolean speaksForOthers = connection.node() && !user.isEmpty();
+        String name = speaksForOthers ? user : connection.certificateName();
+        if (name == null) {
+            return refused(
+                    "this server wants a client certificate: connect with TLS, and with the"
+                            + " certificate and the key of the user");
+        }
+        if (!user.isEmpty() && !user.equals(name)) {
+            return refused(
+                    "the certificate is that of \"" + name + "\" and not of \"" + user + "\"");
+        }
+        if (!accounts.ready()) {
+            return CompletableFuture.failedFuture(starting());
+        }
+        return accounts.nowOrKnown()
+                .thenCompose(
+                        now -> {
+                            LoginUser account = find(now, name);
+                            return account == null
+                                    ? refused("role \"" + name + "\" does not exist")
+                                    : CompletableFuture.completedFuture(
+                                            admitted(sessionUser(account, name)));
+                        });
+    }
+
+    private static CompletableFuture<SessionUser> refused(String why) {
+        return CompletableFuture.failedFuture(LoginException.refused(why));
+    }
+
+    private static LoginException starting() {
+        return LoginException.starting("the node is starting and knows no users yet");
+    }
+
+    /**
+     * Begins a login with a password.
+     *
+     * @throws LoginException if nobody can log in, or nobody of this name
+     */
+    public Login login(LoginConnection connection, String user) throws LoginException {
+        if (user.isEmpty()) {
+            throw LoginException.refused("this server wants a user and a password");
+        }
+        if (!accounts.ready()) {
+            throw starting();
+        }
+        return new Login(this, connection, user);
+    }
+
+    LoginUsers accounts() {
+        return accounts;
+    }
+
+    FailedLogins failedLogins() {
+        return failedLogins;
+    }
+
+    static @Nullable LoginUser find(List<LoginUser> accounts, String user) {
+        for (LoginUser account : accounts) {
+            if (account.name().equals(user)) {
+                return account;
+            }
+        }
+        return null;
+    }
+
+    /** A verifier that no password fits to, always the same for a name. */
+    Verifier mock(List<LoginUser> among, String user) {
+        byte[] secret = secret(among);
+        byte[] salt = ScramFunctions.hmac(SHA_256, secret, bytes("mock salt " + user));
+        byte[] key = ScramFunctions.hmac(SHA_256, ownSecret, bytes("mock key " + user));
+        int iterations = iterations(among, ByteBuffer.wrap(salt).getLong(SALT_BYTES));
+        return new Verifier(iterations, Arrays.copyOf(salt, SALT_BYTES), key, key);
+    }
+
+    /**
+     * The iterations of the user who ranks highest for this name. One more user, or one less,
+     * changes them for few names only.
+     */
+    private static int iterations(List<LoginUser> among, long name) {
+        String chosen = null;
+        long highest = Long.MIN_VALUE;
+        for (LoginUser account : among) {
+            long rank = mixed(name ^ account.id());
+            if (account.verifier() != null && rank >= highest) {
+                chosen = account.verifier();
+                highest = rank;
+            }
+        }
+        Verifier verifier = chosen == null ? null : Verifier.parse(chosen);
+        return verifier == null ? Scram.ITERATIONS : verifier.iterations();
+    }
+
+    /** Every bit depends on every bit, as at the end of MurmurHash3. */
+    private static long mixed(long value) {
+        long half = (value ^ (value >>> 33)) * 0xff51afd7ed558ccdL;
+        long whole = (half ^ (half >>> 33)) * 0xc4ceb9fe1a85ec53L;
+        return whole ^ (whole >>> 33);
+    }
+
+    private byte[] secret(List<LoginUser> among) {
+        Verifier oldest = null;
+        long id = Long.MAX_VALUE;
+        for (LoginUser account : among) {
+            String text = account.verifier();
+            Verifier verifier = text == null || account.id() > id ? null : Verifier.parse(text);
+            if (verifier != null) {
+                oldest = verifier;
+                id = account.id();
+            }
+        }
+        return oldest == null
+                ? ownSecret
+                : ScramFunctions.hmac(SHA_256, oldest.serverKey(), bytes("Nextval mock"));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

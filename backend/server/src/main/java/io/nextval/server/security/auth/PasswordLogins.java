@@ -1,0 +1,210 @@
+package io.nextval.server.security.auth;
+
+import com.ongres.scram.common.ScramFunctions;
+import com.ongres.scram.common.ScramMechanism;
+import com.ongres.scram.common.StringPreparation;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.server.config.ServerLimits;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Checks passwords that clients send as they are, which browsers do with each request. Any thread,
+ * never blocks: the hash, which a driver computes by itself, costs the server milliseconds here, on
+ * a thread of its own and for few of an address at once.
+ *
+ * <p>So the right password is remembered for some minutes: as a hash together with the verifier
+ * that it fitted to, under a key that this process made up and tells nobody. With another verifier,
+ * or without its user, it is found no more.
+ */
+public final class PasswordLogins implements AutoCloseable {
+    private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
+    private static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(5);
+    private static final int REMEMBERED_MAX = 1_000;
+    private static final int WAITING_MAX = ServerLimits.PASSWORDS_WAITING.asInt();
+    private static final int OF_ADDRESS_MAX = ServerLimits.PASSWORDS_PER_ADDRESS.asInt();
+
+    private final Authenticator authenticator;
+    private final byte[] secret = new byte[32];
+    private final ThreadPoolExecutor thread =
+            new ThreadPoolExecutor(
+                    1,
+                    1,
+                    10,
+                    TimeUnit.SECONDS,
+                    new LinkedBlockingQueue<>(WAITING_MAX),
+                    new DefaultThreadFactory("password-check", true));
+
+    /** By hash, with the time at which it is forgotten. */
+    private final Map<String, Long> remembered =
+            new LinkedHashMap<>() {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+                    return size() > REMEMBERED_MAX;
+                }
+            };
+
+    /** How many passwords of an address are checked, or wait to be told that they are wrong. */
+    private final Map<String, Integer> underWay = new HashMap<>();
+
+    public PasswordLogins(Authenticator authenticator) {
+        this.authenticator = authenticator;
+        new SecureRandom().nextBytes(secret);
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    /** The user, if this password was right lately and still is; else null. */
+    public @Nullable SessionUser remembered(String user, String password) {
+        LoginUser account = Authenticator.find(authenticator.accounts().known(), user);
+        String verifier = account == null ? null : account.verifier();
+        if (account == null || verifier == null) {
+            return null;
+        }
+        String hash = hash(account.id(), verifier, password);
+        synchronized (remembered) {
+            Long end = remembered.get(hash);
+            if (end == null || end - System.nanoTime() < 0) {
+                remembered.remove(hash);
+                return null;
+            }
+        }
+        return new SessionUser(account.id(), account.name());
+    }
+
+    private String hash(long userId, String verifier, String password) {
+        String text = userId + "\0" + verifier + '\0' + password;
+        byte[] hash = ScramFunctions.hmac(SHA_256, secret, text.getBytes(StandardCharsets.UTF_8));
+        return Base64.getEncoder().encodeToString(hash);
+    }
+
+    /**
+     * Checks a password. The future fails with a {@link LoginException}: the later, the more logins
+     * failed before, as at the client port.
+     */
+    public CompletableFuture<SessionUser> check(
+            LoginConnection connection, String user, String password) {
+        String network = connection.network();
+        if (!authenticator.accounts().ready()) {
+            return CompletableFuture.failedFuture(
+                    LoginException.starting("the node is starting and knows no users yet"));
+        } else if (!enter(network)) {
+            return CompletableFuture.failedFuture(busy());
+        }
+        CompletableFuture<SessionUser> told =
+                authenticator
+                        .accounts()
+                        .nowOrKnown()
+                        .thenCompose(accounts -> compared(accounts, network, user, password));
+        return told.whenComplete((done, problem) -> leave(network));
+    }
+
+    private static LoginException busy() {
+        return LoginException.starting("too many logins are being checked; try again soon");
+    }
+
+    private synchronized boolean enter(String network) {
+        int now = underWay.getOrDefault(network, 0);
+        if (now < OF_ADDRESS_MAX) {
+            underWay.put(network, now + 1);
+        }
+        return now < OF_ADDRESS_MAX;
+    }
+
+    private synchronized void leave(String network) {
+        underWay.computeIfPresent(network, (same, now) -> now == 1 ? null : now - 1);
+    }
+
+    private CompletableFuture<SessionUser> compared(
+            List<LoginUser> accounts, String network, String user, String password) {
+        CompletableFuture<SessionUser> result = new CompletableFuture<>();
+        try {
+            thread.execute(() -> compare(accounts, network, user, password, result));
+        } catch (RejectedExecutionException e) {
+            result.completeExceptionally(busy());
+        }
+        return result;
+    }
+
+    private void compare(
+            List<LoginUser> accounts,
+            String network,
+            String user,
+            String password,
+            CompletableFuture<SessionUser> result) {
+        try {
+            SessionUser found = compare(accounts, user, password);
+            if (found == null) {
+                refuseLater(result, network, user);
+            } else {
+                authenticator.failedLogins().succeeded(network, user);
+                authenticator.accounts().loginSucceeded();
+                result.complete(found);
+            }
+        } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    private void refuseLater(CompletableFuture<SessionUser> result, String network, String user) {
+        long now = System.nanoTime();
+        authenticator.failedLogins().failed(network, user, now);
+        long delay = authenticator.failedLogins().delayMillis(network, user, now);
+        LoginException wrong = LoginException.wrong(user, "wrong password, or no such user");
+        CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS)
+                .execute(() -> result.completeExceptionally(wrong));
+    }
+
+    /** Takes as long for a user that does not exist. */
+    private @Nullable SessionUser compare(List<LoginUser> accounts, String user, String password) {
+        LoginUser account = Authenticator.find(accounts, user);
+        Verifier mock = authenticator.mock(accounts, user);
+        String text = account == null ? null : account.verifier();
+        Verifier real = text == null ? null : Verifier.parse(text);
+        boolean right = fits(real == null ? mock : real, password);
+        if (!right || account == null || text == null || real == null) {
+            return null;
+        }
+        synchronized (remembered) {
+            remembered.put(
+                    hash(account.id(), text, password), System.nanoTime() + REMEMBERED_NANOS);
+        }
+        return new SessionUser(account.id(), account.name());
+    }
+
+    private static boolean fits(Verifier verifier, String password) {
+        if (password.isEmpty() || password.length() > ServerLimits.PASSWORD_CHARS.value()) {
+            return false;
+        }
+        byte[] salted =
+                ScramFunctions.saltedPassword(
+                        SHA_256,
+                        StringPreparation.POSTGRESQL_PREPARATION,
+                        password.toCharArray(),
+                        verifier.salt(),
+                        verifier.iterations());
+        byte[] key = ScramFunctions.storedKey(SHA_256, ScramFunctions.clientKey(SHA_256, salted));
+        return MessageDigest.isEqual(key, verifier.storedKey());
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,59 @@
+package io.nextval.server.security.tls;
+
+import io.nextval.server.config.HostPort;
+
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * The hosts of the cluster's nodes: whose certificate is for one of them is let in at the Raft
+ * port. Those of the settings always count, the others change with the cluster. Any thread.
+ */
+final class PeerHosts {
+    /** What can be copied into a statement; a certificate may name anything. */
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9._:-]+");
+
+    private final Set<String> always;
+    private volatile Set<String> all;
+
+    PeerHosts(Collection<HostPort> peers) {
+        this.always = new TreeSet<>();
+        peers.forEach(peer -> always.add(peer.host()));
+        this.all = always;
+    }
+
+    /** Has these hosts count besides those of the settings, and no others. */
+    void set(Collection<String> hosts) {
+        Set<String> changed = new TreeSet<>(always);
+        changed.addAll(hosts);
+        all = changed;
+    }
+
+    boolean include(X509Certificate certificate) {
+        return all.stream().anyMatch(host -> HostNames.matches(certificate, host));
+    }
+
+    /** Why a certificate that is for none of the hosts is refused, and the way out for a node. */
+    String refusal(X509Certificate certificate) {
+        Set<String> names = HostNames.names(certificate);
+        return "its certificate is for "
+                + names
+                + " ("
+                + certificate.getSubjectX500Principal()
+                + "), and the nodes are at "
+                + all
+                + names.stream()
+                        .filter(name -> PLAIN.matcher(name).matches())
+                        .min(Comparator.comparing("localhost"::equals)) // the last choice
+                        .map(PeerHosts::wayOut)
+                        .orElse("");
+    }
+
+    private static String wayOut(String host) {
+        return ". For a node that is to join from there: ALTER CLUSTER ADD HOST '" + host + "'";
+    }
+}

@@ -1,0 +1,351 @@
+package io.nextval.server.security.tls;
+
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.client.tls.TlsException;
+import io.nextval.client.tls.TlsSettings;
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.config.TlsConfig;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.Goodbye;
+import io.nextval.wire.codec.FrameCodec;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import javax.net.ssl.SSLParameters;
+
+/** TLS of one node, towards clients and towards the other nodes. Any thread. */
+public final class ServerTls implements AutoCloseable {
+    /** A node without any TLS. */
+    public static final ServerTls OFF = new ServerTls(TlsConfig.Mode.OFF, null);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+
+    private static final long PEER_HANDSHAKE_MILLIS = 5_000;
+    static final int THREADS = 2;
+
+    private final TlsConfig.Mode mode;
+    private final @Nullable CertificateReloader files;
+    private final LogRateLimiter gate = new LogRateLimiter();
+
+    /** Of clients, so of anybody: they may be many, and wait for everybody else. */
+    private final ThreadPoolExecutor clientHandshakes = handshakes("tls-client-handshake");
+
+    private final ThreadPoolExecutor peerHandshakes = handshakes("tls-peer-handshake");
+
+    private ServerTls(TlsConfig.Mode mode, @Nullable CertificateReloader files) {
+        this.mode = mode;
+        this.files = files;
+    }
+
+    private static ThreadPoolExecutor handshakes(String name) {
+        ThreadPoolExecutor threads =
+                new ThreadPoolExecutor(
+                        THREADS,
+                        THREADS,
+                        10,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(ServerLimits.TLS_HANDSHAKES_WAITING.asInt()),
+                        new DefaultThreadFactory(name, true),
+                        (task, full) -> {
+                            throw new RejectedExecutionException("too many TLS handshakes wait");
+                        });
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
+    }
+
+    /**
+     * Reads the files of the configuration.
+     *
+     * @throws StartupException if they cannot be used, with what to do
+     */
+    public static ServerTls of(NodeConfig config) {
+        TlsConfig tls = config.security().tls();
+        Path cert = tls.cert();
+        Path key = tls.key();
+        if (cert == null || key == null) {
+            return OFF;
+        }
+        PeerHosts hosts = new PeerHosts(config.peers().values());
+        boolean alone = config.single() && config.join().isEmpty();
+        String own = tls.ca() == null || alone ? null : config.raft().host();
+        try {
+            return new ServerTls(
+                    tls.mode(),
+                    new CertificateReloader(
+                            new TlsContexts.Files(cert, key, tls.ca(), own, hosts)));
+        } catch (TlsException e) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Says where the cluster's nodes are: certificates for these hosts, and for those of peers in
+     * the settings, are let in at the Raft port from here on.
+     */
+    public void nodesAt(Collection<String> found) {
+        if (files != null) {
+            files.hosts().set(found);
+        }
+    }
+
+    /** Where handshakes with clients are computed. */
+    Executor clientHandshakes() {
+        return clientHandshakes;
+    }
+
+    /** True if the nodes prove to each other who they are. */
+    public boolean mutualBetweenNodes() {
+        return files != null && files.current().peerServer() != null;
+    }
+
+    /** When this node's certificate ends, in seconds since 1970; 0 if it has none. */
+    public long certificateEnds() {
+        CertificateReloader watched = files;
+        return watched == null
+                ? 0
+                : watched.current().certificate().getNotAfter().toInstant().getEpochSecond();
+    }
+
+    /** When it began to be valid, in seconds since 1970; 0 if it has none. */
+    public long certificateBegan() {
+        CertificateReloader watched = files;
+        return watched == null
+                ? 0
+                : watched.current().certificate().getNotBefore().toInstant().getEpochSecond();
+    }
+
+    /** How this node's own client talks to the nodes of its cluster, at their client ports. */
+    public TlsSettings toCluster() {
+        CertificateReloader watched = files;
+        if (watched == null || mode == TlsConfig.Mode.OFF) {
+            return new TlsSettings(TlsSettings.Mode.DISABLE, null, null, null);
+        }
+        return new TlsSettings(
+                mode == TlsConfig.Mode.REQUIRE
+                        ? TlsSettings.Mode.VERIFY_FULL
+                        : TlsSettings.Mode.UNSET,
+                null,
+                null,
+                null,
+                () -> watched.current().toCluster());
+    }
+
+    /** The first handler of a client's connection. */
+    public ChannelHandler clientHandler() {
+        CertificateReloader watched = files;
+        Function<Channel, SslHandler> tls =
+                watched == null || mode == TlsConfig.Mode.OFF
+                        ? null
+                        : channel -> client(channel, watched.current().clients());
+        return new TlsDetector(tls, mode != TlsConfig.Mode.REQUIRE, this::refuseClient);
+    }
+
+    /** Whether clients must use TLS. */
+    public boolean required() {
+        return files != null && mode == TlsConfig.Mode.REQUIRE;
+    }
+
+    /**
+     * The first handler of a connection by PostgreSQL's protocol, which begins with TLS at once or
+     * asks for it later.
+     */
+    public ChannelHandler postgresHandler() {
+        CertificateReloader watched = files;
+        return new TlsDetector(
+                watched == null || mode == TlsConfig.Mode.OFF ? null : this::postgres,
+                true,
+                (context, isTls) -> {
+                    var unused = context.close();
+                });
+    }
+
+    /** TLS for such a connection that has asked for it; null if there is none. */
+    public @Nullable SslHandler postgres(Channel channel) {
+        CertificateReloader watched = files;
+        if (watched == null || mode == TlsConfig.Mode.OFF) {
+            return null;
+        }
+        SslHandler handler = client(channel, watched.current().clients());
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"postgresql"});
+        handler.engine().setSSLParameters(parameters);
+        return handler;
+    }
+
+    /** The first handler of a connection to the HTTP port, which takes both if there are files. */
+    public ChannelHandler httpHandler() {
+        CertificateReloader watched = files;
+        Function<Channel, SslHandler> tls =
+                watched == null ? null : channel -> client(channel, watched.current().clients());
+        return new TlsDetector(
+                tls,
+                true,
+                (context, isTls) -> {
+                    var unused = context.close();
+                });
+    }
+
+    /**
+     * The first handler of another node's connection to this one.
+     *
+     * @throws IllegalStateException unless {@link #mutualBetweenNodes}
+     */
+    public ChannelHandler fromPeer() {
+        return new TlsDetector(
+                channel -> fromPeer(channel, peers().peerServer()), false, this::refusePeer);
+    }
+
+    /**
+     * The first handler of a connection to another node.
+     *
+     * @param host as in peers; the other's certificate must be for it
+     * @throws IllegalStateException unless {@link #mutualBetweenNodes}
+     */
+    public SslHandler toPeer(ByteBufAllocator buffers, String host, int port) {
+        SslContext context = present(peers().peerClient());
+        SslHandler handler = context.newHandler(buffers, host, port, peerHandshakes);
+        handler.setHandshakeTimeoutMillis(PEER_HANDSHAKE_MILLIS);
+        return handler;
+    }
+
+    private TlsContexts peers() {
+        CertificateReloader watched = files;
+        if (watched == null) {
+            throw new IllegalStateException("there is no TLS between the nodes");
+        }
+        return watched.current();
+    }
+
+    private static SslContext present(@Nullable SslContext context) {
+        if (context == null) {
+            throw new IllegalStateException("there is no TLS between the nodes");
+        }
+        return context;
+    }
+
+    private SslHandler client(Channel channel, SslContext context) {
+        SslHandler handler = context.newHandler(channel.alloc(), clientHandshakes);
+        channel.attr(TlsPeer.NODES).set(files == null ? null : files.hosts());
+        handler.setHandshakeTimeoutMillis(ServerLimits.HANDSHAKE_MILLIS.value());
+        var unused =
+                handler.handshakeFuture()
+                        .addListener(
+                                done -> {
+                                    if (!done.isSuccess()) {
+                                        clientFailed(channel, done.cause());
+                                    }
+                                });
+        return handler;
+    }
+
+    private void clientFailed(Channel channel, Throwable cause) {
+        String why = TlsFailures.describe(cause);
+        if (!(cause instanceof ClosedChannelException) && gate.opens("client " + why)) {
+            LOG.info("no TLS with the client {}: {}", channel.remoteAddress(), why);
+        }
+    }
+
+    private SslHandler fromPeer(Channel channel, @Nullable SslContext context) {
+        SslHandler handler = present(context).newHandler(channel.alloc(), peerHandshakes);
+        handler.setHandshakeTimeoutMillis(PEER_HANDSHAKE_MILLIS);
+        var unused =
+                handler.handshakeFuture()
+                        .addListener(
+                                done -> {
+                                    if (!done.isSuccess()) {
+                                        peerFailed(channel, done.cause());
+                                    }
+                                });
+        return handler;
+    }
+
+    private void peerFailed(Channel channel, Throwable cause) {
+        String why = TlsFailures.describe(cause);
+        if (!TlsFailures.isBrokenOff(cause)
+                && gate.opens("peer " + host(channel.remoteAddress()) + why)) {
+            LOG.warn(
+                    "{} was refused at the Raft port, it is no node of this cluster: {}",
+                    channel.remoteAddress(),
+                    why);
+        }
+    }
+
+    private void refusePeer(ChannelHandlerContext context, boolean isTls) {
+        SocketAddress from = context.channel().remoteAddress();
+        if (gate.opens("plain peer " + host(from))) {
+            LOG.warn(
+                    "{} was refused at the Raft port: it does not speak TLS. If it is a node, it"
+                            + " needs tls_cert, tls_key and tls_ca as this one",
+                    from);
+        }
+        var unused = context.close();
+    }
+
+    /** In a frame, which a client without TLS understands, and one with TLS notices at once. */
+    private void refuseClient(ChannelHandlerContext context, boolean isTls) {
+        Goodbye goodbye =
+                isTls
+                        ? new Goodbye(SqlState.PROTOCOL_VIOLATION, "this server does not speak TLS")
+                        : new Goodbye(
+                                SqlState.INVALID_AUTHORIZATION,
+                                "this server demands TLS; set tls=verify-full in the URL, and"
+                                        + " tlsRootCert to the PEM file of the authority that signed"
+                                        + " its certificate");
+        byte[] frame = FrameCodec.encode(0, goodbye);
+        var written = context.writeAndFlush(Unpooled.wrappedBuffer(frame));
+        written.addListener(done -> end(context));
+    }
+
+    private static void end(ChannelHandlerContext context) {
+        if (context.channel() instanceof SocketChannel socket) {
+            var unused = socket.shutdownOutput();
+        }
+        var unused =
+                context.executor()
+                        .schedule(
+                                () -> close(context),
+                                LingeringCloseHandler.LINGER_MILLIS,
+                                TimeUnit.MILLISECONDS);
+    }
+
+    private static void close(ChannelHandlerContext context) {
+        var unused = context.close();
+    }
+
+    /** No longer looks at the files; connections stay as they are. */
+    @Override
+    public void close() {
+        if (files != null) {
+            files.close();
+        }
+    }
+
+    private static String host(@Nullable SocketAddress address) {
+        return address instanceof InetSocketAddress inet ? inet.getHostString() : "";
+    }
+}

@@ -1,0 +1,104 @@
+package io.nextval.server.text;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What the first bytes of a file say of it.
+ *
+ * @param charset null if they say nothing
+ * @param markBytes the length of a byte-order mark; 0 if there is none
+ */
+record EncodingDetector(@Nullable Charset charset, int markBytes) {
+    /** So many bytes tell all that can be told. */
+    static final int BYTES = 8;
+
+    /** Where a NUL is looked for, which no text in UTF-8 has. */
+    private static final int TEXT_BYTES = 512;
+
+    private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
+    private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
+
+    /** Files that hold text, but are none, by their first bytes in Latin-1; and the way to it. */
+    private static final Map<String, String> PACKED =
+            Map.of(
+                    "\u001f\u008b", "compressed by gzip; gunzip -k %s makes it plain text",
+                    "PK\u0003\u0004",
+                            "a zip file; unzip %s makes it plain text. If it is a spreadsheet, save it as CSV",
+                    "BZh", "compressed by bzip2; bunzip2 -k %s makes it plain text",
+                    "\u00fd7zXZ", "compressed by xz; unxz -k %s makes it plain text",
+                    "(\u00b5/\u00fd", "compressed by zstd; unzstd %s makes it plain text",
+                    "PGDMP", "an archive of pg_dump; pg_restore -f dump.sql %s makes it plain SQL",
+                    "toc.dat",
+                            "an archive of pg_dump; pg_restore -f dump.sql %s makes it plain SQL");
+
+    /** True if a few bytes may be the beginning of a mark. */
+    static boolean mayBeMark(ByteBuffer bytes) {
+        int first = bytes.hasRemaining() ? at(bytes, 0) : 0;
+        return first == 0 || first >= 0xEF || bytes.remaining() == 1;
+    }
+
+    static EncodingDetector of(ByteBuffer bytes, String name) throws UnreadableTextException {
+        if (begins(bytes, 0xEF, 0xBB, 0xBF)) {
+            return new EncodingDetector(StandardCharsets.UTF_8, 3);
+        }
+        if (begins(bytes, 0xFF, 0xFE, 0, 0)) {
+            return new EncodingDetector(UTF_32LE, 4);
+        }
+        if (begins(bytes, 0, 0, 0xFE, 0xFF)) {
+            return new EncodingDetector(UTF_32BE, 4);
+        }
+        if (begins(bytes, 0xFF, 0xFE)) {
+            return new EncodingDetector(StandardCharsets.UTF_16LE, 2);
+        }
+        if (begins(bytes, 0xFE, 0xFF)) {
+            return new EncodingDetector(StandardCharsets.UTF_16BE, 2);
+        }
+        for (Map.Entry<String, String> packed : PACKED.entrySet()) {
+            if (begins(bytes, packed.getKey().chars().toArray())) {
+                throw new UnreadableTextException(
+                        name + " is " + String.format(Locale.ROOT, packed.getValue(), name));
+            }
+        }
+        return new EncodingDetector(withoutMark(bytes, name), 0);
+    }
+
+    /** Every second byte of ASCII in UTF-16 is 0. */
+    private static @Nullable Charset withoutMark(ByteBuffer bytes, String name)
+            throws UnreadableTextException {
+        if (bytes.remaining() >= 4 && at(bytes, 0) + at(bytes, 2) == 0) {
+            if (at(bytes, 1) > 0 && at(bytes, 3) > 0) {
+                return StandardCharsets.UTF_16BE;
+            }
+        } else if (bytes.remaining() >= 4 && at(bytes, 1) + at(bytes, 3) == 0) {
+            return StandardCharsets.UTF_16LE;
+        }
+        for (int i = 0; i < Math.min(TEXT_BYTES, bytes.remaining()); i++) {
+            if (at(bytes, i) == 0) {
+                throw new UnreadableTextException(name + " is not a text file: it has a NUL byte");
+            }
+        }
+        return null;
+    }
+
+    private static boolean begins(ByteBuffer bytes, int... start) {
+        if (bytes.remaining() < start.length) {
+            return false;
+        }
+        for (int i = 0; i < start.length; i++) {
+            if (at(bytes, i) != start[i]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int at(ByteBuffer bytes, int index) {
+        return bytes.get(bytes.position() + index) & 0xFF;
+    }
+}

@@ -1,0 +1,224 @@
+package io.nextval.server.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.cluster.membership.NodeRemovalPlan.Cluster;
+import io.nextval.server.cluster.membership.NodeRemovalPlan.Group;
+import io.nextval.server.cluster.membership.NodeRemovalPlan.Possible;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.consensus.raft.PeerIds;
+import io.nextval.server.state.view.KnownNode;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/**
+ * Clusters of {@code n1}, {@code n2} and so on, of which {@code n1} was the first and all others
+ * joined. They have the catalog and one group, each led by its first member.
+ */
+@Timeout(30)
+class NodeRemovalPlanTest {
+    private static final List<String> NOBODY = List.of();
+
+    @Test
+    void oneOfThreeLeavesTwo() {
+        Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n3 n2 n1"), NOBODY);
+
+        assertThat(told("n3", cluster))
+                .isEqualTo(
+                        """
+                        Node n3 leaves:
+                          the catalog: n1 and n2 vote
+                          group 1: n3 hands over the lead, n1 and n2 vote
+                          then its process ends by itself
+                        After that no other node may fail before a new one has joined.""");
+    }
+
+    @Test
+    void aLearnerVotesInThePlaceOfAMember() {
+        Cluster cluster = cluster(4, nodes("n1 n2 n3"), nodes("n1 n2 n4"), NOBODY);
+
+        assertThat(told("n3", cluster))
+                .isEqualTo(
+                        """
+                        Node n3 leaves:
+                          the catalog: n1, n2 and n4 vote
+                          group 1: n1, n2 and n4 vote
+                          then its process ends by itself
+                        After that one other node may fail.""");
+    }
+
+    @Test
+    void oneOfFiveLeavesAnOddNumberOfMembers() {
+        Cluster cluster = cluster(5, nodes("n1 n2 n3 n4 n5"), nodes("n1 n2 n3"), NOBODY);
+
+        assertThat(NodeRemovalPlan.of("n1", cluster).lines())
+                .anyMatch(
+                        line -> line.matches("  the catalog: n1 hands.* n\\d, n\\d and n\\d vote"))
+                .anyMatch(line -> line.matches("  group 1: n1 hands.* n\\d, n\\d and n\\d vote"));
+    }
+
+    @Test
+    void oneThatIsGoneIsRemovedAsWell() {
+        Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), nodes("n2"));
+
+        assertThat(told("n2", cluster))
+                .startsWith("Node n2 does not answer, and is removed:\n")
+                .contains("if it is ever started again, it ends at once");
+    }
+
+    @Test
+    void noneLeavesThatTheMajorityNeeds() {
+        Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), nodes("n2"));
+
+        assertThat(told("n3", cluster))
+                .isEqualTo(
+                        """
+                        Not possible: the catalog would have no majority without n3: n2 does not answer
+                          Start n2 again, or remove n2 first.""");
+    }
+
+    @Test
+    void nothingChangesInAGroupThatHasNoMajority() {
+        Cluster cluster = cluster(5, nodes("n1 n2 n3 n4 n5"), nodes("n3 n4 n5"), nodes("n4 n5"));
+
+        assertThat(told("n5", cluster))
+                .isEqualTo(
+                        """
+                        Not possible: group 1 has no majority: n4 and n5 do not answer
+                          Start n4 or n5 again. If that is impossible, use nextval recover: see docs/recovery.md.""");
+    }
+
+    @Test
+    void theFirstOfTwoLeavesOnceTheOtherCanTakeOver() {
+        Cluster both = cluster(2, nodes("n1"), nodes("n1"), NOBODY);
+        Cluster alone = cluster(2, nodes("n1"), nodes("n1"), nodes("n2"));
+
+        assertThat(told("n1", both))
+                .contains("the catalog: n1 hands over the lead, n2 votes")
+                .endsWith("After that no other node may fail before a new one has joined.");
+        assertThat(told("n1", alone))
+                .isEqualTo(
+                        """
+                        Not possible: the catalog has no member but n1: n2 does not answer
+                          Start n2 again.""");
+    }
+
+    @Test
+    void theLastNodeAndUnknownOnesDoNotLeave() {
+        assertThat(told("n1", cluster(1, nodes("n1"), nodes("n1"), NOBODY)))
+                .isEqualTo(
+                        """
+                        Not possible: n1 is the only node
+                          Have another one join before this one leaves.""");
+        assertThat(told("n4", cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NOBODY)))
+                .isEqualTo(
+                        """
+                        Not possible: there is no node "n4"
+                          The nodes are n1, n2 and n3.""");
+    }
+
+    @Test
+    void oneLeavesAtATime() {
+        Cluster calm = cluster(4, nodes("n1 n2 n3"), nodes("n2 n3 n4"), NOBODY);
+        List<KnownNode> nodes = new ArrayList<>(calm.nodes());
+        nodes.set(3, nodes.get(3).left());
+        Cluster busy = new Cluster(nodes, calm.replicas(), calm.heard(), calm.groups());
+
+        assertThat(told("n1", busy))
+                .isEqualTo(
+                        """
+                        Not possible: n4 is leaving, and only one node can at a time
+                          Wait until SHOW NODES does not list it any more.""");
+        assertThat(NodeRemovalPlan.of("n4", busy)).isInstanceOf(Possible.class);
+    }
+
+    @Test
+    void noneLeavesBeforeAnEarlierChangeIsDone() {
+        Cluster calm = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NOBODY);
+        Group group = calm.groups().get(1);
+        GroupPeers unsettled = new GroupPeers(group.peers().voters(), List.of(), false);
+        Cluster busy =
+                new Cluster(
+                        calm.nodes(),
+                        calm.replicas(),
+                        calm.heard(),
+                        List.of(calm.groups().get(0), new Group(1, unsettled, "n1")));
+
+        assertThat(told("n3", busy))
+                .isEqualTo(
+                        """
+                        Not possible: group 1 is still changing its members
+                          Try again soon; if that does not help, start all nodes.""");
+    }
+
+    /** Every cluster of up to five members, with every set of nodes that do not answer. */
+    @Test
+    void aNodeLeavesJustIfAMajorityAnswersBeforeAndAfter() {
+        for (int size = 2; size <= 5; size++) {
+            List<String> all = ids(size);
+            for (int bits = 0; bits < 1 << size; bits++) {
+                List<String> silent = new ArrayList<>();
+                for (int i = 0; i < size; i++) {
+                    if ((bits >> i & 1) == 1) {
+                        silent.add(all.get(i));
+                    }
+                }
+                for (String node : all) {
+                    int answer = size - silent.size();
+                    int answerAfter = silent.contains(node) ? answer : answer - 1;
+                    boolean possible = answer * 2 > size && answerAfter * 2 > size - 1;
+
+                    assertThat(NodeRemovalPlan.of(node, cluster(size, all, all, silent)))
+                            .as("%s leaves %s while %s are silent", node, all, silent)
+                            .matches(found -> found instanceof Possible == possible);
+                }
+            }
+        }
+    }
+
+    private static String told(String node, Cluster cluster) {
+        return String.join("\n", NodeRemovalPlan.of(node, cluster).lines());
+    }
+
+    private static Cluster cluster(
+            int size, List<String> catalog, List<String> group, List<String> silent) {
+        Set<String> heard = new HashSet<>(ids(size));
+        silent.forEach(heard::remove);
+        List<KnownNode> nodes = ids(size).stream().map(NodeRemovalPlanTest::node).toList();
+        return new Cluster(
+                nodes, 3, heard, List.of(group(0, catalog, nodes), group(1, group, nodes)));
+    }
+
+    private static KnownNode node(String id) {
+        UUID directory = new UUID(7, id.charAt(1));
+        NodeRecord record = new NodeRecord(id, directory, id + ":7651", id, 7650, "");
+        return new KnownNode(record, !id.equals("n1"), "", false, 1);
+    }
+
+    private static Group group(int number, List<String> members, List<KnownNode> nodes) {
+        List<String> voting = new ArrayList<>();
+        List<String> learning = new ArrayList<>();
+        for (KnownNode node : nodes) {
+            (members.contains(node.record().id()) ? voting : learning).add(PeerIds.of(node));
+        }
+        return new Group(number, new GroupPeers(voting, learning, true), members.get(0));
+    }
+
+    private static List<String> ids(int size) {
+        return IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
+    }
+
+    private static List<String> nodes(String names) {
+        return Arrays.asList(names.split(" ", -1));
+    }
+}

@@ -1,0 +1,51 @@
+package io.nextval.server.consensus.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.consensus.transport.LiveFollower;
+import io.nextval.server.consensus.transport.PlayedFollower;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** A leader is heard of once and never again. Ratis itself would wait for ten minutes. */
+@Timeout(60)
+class LeaderSilenceDetectorTest {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @TempDir Path directory;
+
+    @Test
+    void aMemberTakesTheLeadWhenTheOthersHearNothingEither() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+
+            await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());
+        }
+    }
+
+    @Test
+    void aLeaderThatOthersHearOfIsLeftAlone() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            n3.keepVote();
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+
+            await("n1 has asked several times").atMost(LIMIT).until(() -> n3.votesAsked() >= 3);
+            assertThat(n1.info().isFollower()).isTrue();
+            assertThat(n1.info().getCurrentTerm()).isEqualTo(1);
+        }
+    }
+
+    private LiveFollower follower(PlayedFollower n3) throws Exception {
+        return new LiveFollower(directory, CompletableFuture.completedFuture(null), n3.port());
+    }
+}

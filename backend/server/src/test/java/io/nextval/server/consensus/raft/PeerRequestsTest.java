@@ -1,0 +1,85 @@
+package io.nextval.server.consensus.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.wire.Ticket;
+
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
+import java.util.UUID;
+
+/** What nodes may write to one another's logs, and what they are told. */
+@Timeout(60)
+class PeerRequestsTest {
+    private static final UUID DIRECTORY = new UUID(0, 3);
+    private static final NodeRecord NODE = new NodeRecord("n3", DIRECTORY, "h:7651", "h", 7650, "");
+
+    @Test
+    void letsNodesInThatJoinOrStart() {
+        assertThat(acceptable(new Command.RecordNode(NODE), false)).isTrue();
+        assertThat(acceptable(new Command.AdmitNode(NODE, "east"), true)).isTrue();
+        assertThat(acceptable(new Command.StartNode("n3", DIRECTORY, 2, DIRECTORY), true)).isTrue();
+    }
+
+    @Test
+    void writesNothingThatAMemberMayNotRead() {
+        assertThat(acceptable(new Command.AdmitNode(NODE, "east"), false)).isFalse();
+        assertThat(acceptable(new Command.StartNode("n3", DIRECTORY, 2, DIRECTORY), false))
+                .isFalse();
+    }
+
+    @Test
+    void leavesToTheLeaderAndToUsersWhatIsTheirs() {
+        assertThat(acceptable(new Command.ForgetNode("n3", DIRECTORY), true)).isFalse();
+        assertThat(acceptable(new Command.RemoveNode(new Ticket(1, 1, 1), "n3"), true)).isFalse();
+        assertThat(acceptable(new Command.SetReplicas(new Ticket(1, 1, 1), 5), true)).isFalse();
+        assertThat(PeerRequests.acceptable(ByteString.copyFromUtf8("?"), kind -> true)).isFalse();
+    }
+
+    @Test
+    void tellsANodeWhyItIsRefusedAndTheWayOut() {
+        GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
+        Batch admission = new Batch(0, List.of(new Command.AdmitNode(NODE, "")));
+        Batch other =
+                new Batch(
+                        0,
+                        List.of(
+                                new Command.RecordNode(
+                                        new NodeRecord("n3", new UUID(0, 9), "", "", 0, ""))));
+
+        assertThat(refusal(admission, catalog.apply(admission))).isEmpty();
+        assertThat(refusal(other, catalog.apply(other)))
+                .isEqualTo(
+                        "node \"n3\" is still a member of the cluster with another data directory. If"
+                                + " that directory is lost, run ALTER CLUSTER REMOVE NODE n3 and then"
+                                + " let the node join with an empty one. If it is not, choose"
+                                + " another id.");
+    }
+
+    @Test
+    void saysThatItReadsEveryKindOfCommands() {
+        for (FeatureGate kind : FeatureGate.values()) {
+            Message answer = PeerRequests.answer(PeerRequests.reads(kind));
+            assertThat(answer).as("%s", kind).isNotNull().matches(PeerRequests::isYes);
+        }
+        assertThat(PeerRequests.answer(PeerRequests.whoIs("n3"))).isNull();
+    }
+
+    private static boolean acceptable(Command command, boolean allRead) {
+        ByteString content = PeerRequests.order(command).getContent();
+        return PeerRequests.acceptable(content, kind -> allRead);
+    }
+
+    private static String refusal(Batch batch, List<Answer> answers) {
+        return PeerRequests.refusal(PeerRequests.reply(batch, answers));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.nextval.server.consensus.replication;
+
+import org.jspecify.annotations.NullMarked;

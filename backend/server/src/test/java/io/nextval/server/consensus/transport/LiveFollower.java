@@ -1,0 +1,200 @@
+package io.nextval.server.consensus.transport;
+
+import io.netty.channel.EventLoopGroup;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.replication.DiskWatch;
+import io.nextval.server.consensus.replication.EntryCount;
+import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.threads.EventLoops;
+
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.TimeDuration;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A real follower, n1, whose leader n2 a test plays, and which stands for election only if the
+ * transport has it do so. n3 is the third member.
+ */
+public final class LiveFollower implements Closeable {
+    public static final long LIMIT_MILLIS = 30_000;
+
+    private static final TimeDuration QUIET = TimeDuration.valueOf(10, TimeUnit.MINUTES);
+
+    private final RaftGroupId group = RaftGroupId.randomId();
+    private final EventLoopGroup loops = EventLoops.of("leader", 1);
+    private final PeerPort port = PeerPort.bind(new HostPort("127.0.0.1", 0));
+    private final Path storage;
+    private final RaftServer server;
+    private final PeerConnection leader;
+
+    /**
+     * @param disk done when the disk takes entries
+     * @param n3 a port on this machine
+     */
+    public LiveFollower(Path storage, CompletableFuture<Void> disk, int n3) throws IOException {
+        this(storage, disk, n3, RaftPeerRole.FOLLOWER, QUIET);
+    }
+
+    /** A learner, whose election timer wakes up often. */
+    public static LiveFollower learner(Path storage) throws IOException {
+        return new LiveFollower(
+                storage,
+                CompletableFuture.completedFuture(null),
+                1,
+                RaftPeerRole.LISTENER,
+                TimeDuration.valueOf(100, TimeUnit.MILLISECONDS));
+    }
+
+    private LiveFollower(
+            Path storage,
+            CompletableFuture<Void> disk,
+            int n3,
+            RaftPeerRole role,
+            TimeDuration timeout)
+            throws IOException {
+        this.storage = storage;
+        port.announce(new PeerList(true, "n1,n2,n3"));
+        RaftProperties p = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
+        RaftServerConfigKeys.setStorageDir(p, List.of(storage.toFile()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(p, timeout);
+        RaftServerConfigKeys.Rpc.setTimeoutMax(p, timeout.add(timeout));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, timeout);
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, timeout.add(timeout));
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
+        RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
+        RaftPeer n1 =
+                RaftPeer.newBuilder(peer("n1", port.address().port())).setStartupRole(role).build();
+        server =
+                RaftServer.newBuilder()
+                        .setServerId(n1.getId())
+                        .setGroup(RaftGroup.valueOf(group, n1, peer("n2", 1), peer("n3", n3)))
+                        .setProperties(p)
+                        .setParameters(PeerRpcType.parameters(ServerTls.OFF, port))
+                        .setOption(RaftStorage.StartupOption.FORMAT)
+                        .setStateMachineRegistry(id -> new EntryCount(disk))
+                        .build();
+        server.start();
+        PeerRpcType.takeEntries(server, group);
+        leader =
+                new PeerConnection(
+                        "n1", port.address().toSocketAddress(), ServerTls.OFF, loops.next().next());
+    }
+
+    private static RaftPeer peer(String id, int port) {
+        return RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
+    }
+
+    /** The connection from n2. */
+    public PeerConnection leader() {
+        return leader;
+    }
+
+    /** The monitor that Ratis holds while it changes the group. */
+    public Object lock() throws IOException {
+        return server.getDivision(group);
+    }
+
+    /** The first entry of the log, which makes all three nodes voters. */
+    public AppendEntriesRequestProto promotion() {
+        RaftConfigurationProto.Builder voters = RaftConfigurationProto.newBuilder();
+        List.of(peer("n1", port.address().port()), peer("n2", 1), peer("n3", 1))
+                .forEach(voter -> voters.addPeers(voter.getRaftPeerProto()));
+        return entries(1, 0, 0).toBuilder()
+                .addEntries(LogEntryProto.newBuilder().setTerm(1).setConfigurationEntry(voters))
+                .build();
+    }
+
+    public DivisionInfo info() throws IOException {
+        return server.getDivision(group).getInfo();
+    }
+
+    /** The directory of its group. */
+    public Path directory() {
+        return storage.resolve(group.getUuid().toString());
+    }
+
+    public DiskWatch disk() {
+        return PeerRpcType.disk(server);
+    }
+
+    public void logFailed() {
+        PeerRpcType.logFailed(server, group);
+    }
+
+    /** Sends such {@link #entries} and waits for the answer. */
+    public AppendResult append(long term, long first, int count) throws IOException {
+        return leader.ask(
+                        PeerCall.APPEND_ENTRIES,
+                        entries(term, first, count),
+                        AppendEntriesReplyProto.parser(),
+                        LIMIT_MILLIS)
+                .getResult();
+    }
+
+    /** Entries of a term, none for a heartbeat. Only entry 0 may be of an earlier term. */
+    public AppendEntriesRequestProto entries(long term, long first, int count) {
+        AppendEntriesRequestProto.Builder request =
+                AppendEntriesRequestProto.newBuilder()
+                        .setServerRequest(
+                                RaftRpcRequestProto.newBuilder()
+                                        .setRequestorId(ByteString.copyFromUtf8("n2"))
+                                        .setReplyId(ByteString.copyFromUtf8("n1"))
+                                        .setRaftGroupId(
+                                                RaftGroupIdProto.newBuilder()
+                                                        .setId(group.toByteString())))
+                        .setLeaderTerm(term);
+        if (first > 0) {
+            long before = first == 1 ? 1 : term;
+            request.setPreviousLog(TermIndexProto.newBuilder().setTerm(before).setIndex(first - 1));
+        }
+        StateMachineLogEntryProto data =
+                StateMachineLogEntryProto.newBuilder()
+                        .setClientId(ClientId.randomId().toByteString())
+                        .setLogData(ByteString.copyFromUtf8("entry"))
+                        .build();
+        for (int i = 0; i < count; i++) {
+            request.addEntries(
+                    LogEntryProto.newBuilder()
+                            .setTerm(term)
+                            .setIndex(first + i)
+                            .setStateMachineLogEntry(data));
+        }
+        return request.build();
+    }
+
+    @Override
+    public void close() throws IOException {
+        leader.close();
+        server.close();
+        port.close();
+        var unused = loops.shutdownGracefully(0, 5, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,259 @@
+package io.nextval.server.consensus.transport;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The other end of a leader's connection, where a test plays the follower: it votes for whoever
+ * asks and agrees to what has no entries, and leaves to the test what is said to entries and
+ * snapshots.
+ */
+public final class PlayedFollower implements Closeable {
+    private static final int LIMIT_SECONDS = 10;
+    private static final int HEADER_BYTES = 9;
+
+    /**
+     * What waits for the test's answer.
+     *
+     * @param last the index of the last entry in it, or of the last that the snapshot stands for
+     * @param text as in {@code 3 to 5 after 2}
+     */
+    private record Request(
+            Wire wire, RaftRpcRequestProto header, long term, long last, String text) {}
+
+    /** The place of an answer. */
+    private record Wire(Socket socket, int call, long number) {
+        void reply(MessageLite message) throws IOException {
+            synchronized (socket) {
+                DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+                out.writeInt(HEADER_BYTES + message.getSerializedSize());
+                out.writeByte(call | PeerCall.REPLY);
+                out.writeLong(number);
+                out.write(message.toByteArray());
+            }
+        }
+    }
+
+    private final ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    private final BlockingQueue<Request> arrived = new LinkedBlockingQueue<>();
+
+    /** What the test knows of and has not answered. */
+    private final List<Request> open = new ArrayList<>();
+
+    /** The last entry that the test said it has. */
+    private volatile long confirmed = -1;
+
+    private volatile @Nullable Socket connection;
+    private volatile boolean keepsVote;
+    private final AtomicInteger votesAsked = new AtomicInteger();
+
+    public PlayedFollower() throws IOException {
+        start(
+                () -> {
+                    while (true) {
+                        Socket socket = port.accept();
+                        connection = socket;
+                        start(() -> serve(socket));
+                    }
+                });
+    }
+
+    public int port() {
+        return port.getLocalPort();
+    }
+
+    /** From here on it votes for nobody. */
+    public void keepVote() {
+        keepsVote = true;
+    }
+
+    /** How often it was asked for its vote, or whether it would give it. */
+    public int votesAsked() {
+        return votesAsked.get();
+    }
+
+    /** The next request with entries or a snapshot, {@code nothing} if none comes. */
+    public String next() throws InterruptedException {
+        Request request = arrived.poll(LIMIT_SECONDS, TimeUnit.SECONDS);
+        if (request == null) {
+            return "nothing";
+        }
+        open.add(request);
+        return request.text;
+    }
+
+    /** Whether there is a request that the test has not asked for. */
+    public boolean hasNext() {
+        return !arrived.isEmpty();
+    }
+
+    /** Says to the request that ends with this entry that it has all up to there. */
+    public void confirm(long last) throws IOException {
+        Request request = take(last);
+        confirmed = Math.max(confirmed, last);
+        if (request.wire.call == PeerCall.INSTALL_SNAPSHOT.number) {
+            request.wire.reply(
+                    InstallSnapshotReplyProto.newBuilder()
+                            .setServerReply(header(request.header))
+                            .setTerm(request.term)
+                            .build());
+        } else {
+            answer(request, AppendResult.SUCCESS, last, last + 1, confirmed);
+        }
+    }
+
+    /** Says to the request that ends with this entry that it wants another one. */
+    public void refuse(long last, long wanted, long committed) throws IOException {
+        answer(take(last), AppendResult.INCONSISTENCY, -1, wanted, committed);
+    }
+
+    private Request take(long last) {
+        for (int i = open.size() - 1; i >= 0; i--) {
+            if (open.get(i).last == last) {
+                return open.remove(i);
+            }
+        }
+        throw new AssertionError("no request that waits ends with entry " + last);
+    }
+
+    /** Ends the connection; what came by it is never answered. */
+    public void hangUp() throws IOException {
+        open.clear();
+        Socket current = connection;
+        if (current != null) {
+            current.close();
+        }
+    }
+
+    private void serve(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        in.readFully(new byte[PeerFrames.PREFACE.length]);
+        while (true) {
+            byte[] message = new byte[in.readInt() - HEADER_BYTES];
+            Wire wire = new Wire(socket, in.readUnsignedByte(), in.readLong());
+            in.readFully(message);
+            if (wire.call == PeerCall.REQUEST_VOTE.number) {
+                vote(wire, RequestVoteRequestProto.parseFrom(message));
+            } else if (wire.call == PeerCall.INSTALL_SNAPSHOT.number) {
+                receive(wire, InstallSnapshotRequestProto.parseFrom(message));
+            } else {
+                receive(wire, AppendEntriesRequestProto.parseFrom(message));
+            }
+        }
+    }
+
+    private void vote(Wire wire, RequestVoteRequestProto request) throws IOException {
+        votesAsked.incrementAndGet();
+        wire.reply(
+                RequestVoteReplyProto.newBuilder()
+                        .setServerReply(
+                                header(request.getServerRequest()).toBuilder()
+                                        .setSuccess(!keepsVote))
+                        .setTerm(request.getCandidateTerm())
+                        .build());
+    }
+
+    private void receive(Wire wire, InstallSnapshotRequestProto snapshot) {
+        long last = snapshot.getSnapshotChunk().getTermIndex().getIndex();
+        arrived.add(
+                new Request(
+                        wire,
+                        snapshot.getServerRequest(),
+                        snapshot.getLeaderTerm(),
+                        last,
+                        "a snapshot up to " + last));
+    }
+
+    private void receive(Wire wire, AppendEntriesRequestProto entries) throws IOException {
+        int count = entries.getEntriesCount();
+        long first = count == 0 ? -1 : entries.getEntries(0).getIndex();
+        long last = first + Math.max(0, count - 1);
+        String text = (count > 1 ? first + " to " + last : first) + " after " + (first - 1);
+        Request request =
+                new Request(wire, entries.getServerRequest(), entries.getLeaderTerm(), last, text);
+        if (count > 0) {
+            arrived.add(request);
+        } else {
+            long committed = Math.min(entries.getLeaderCommit(), confirmed);
+            answer(request, AppendResult.SUCCESS, -1, 0, Math.max(0, committed));
+        }
+    }
+
+    private static void answer(
+            Request to, AppendResult result, long match, long next, long committed)
+            throws IOException {
+        to.wire.reply(
+                AppendEntriesReplyProto.newBuilder()
+                        .setServerReply(header(to.header))
+                        .setTerm(to.term)
+                        .setResult(result)
+                        .setMatchIndex(match)
+                        .setNextIndex(next)
+                        .setFollowerCommit(committed)
+                        .build());
+    }
+
+    private static RaftRpcReplyProto header(RaftRpcRequestProto to) {
+        return RaftRpcReplyProto.newBuilder()
+                .setRequestorId(to.getRequestorId())
+                .setReplyId(to.getReplyId())
+                .setRaftGroupId(to.getRaftGroupId())
+                .setCallId(to.getCallId())
+                .setSuccess(true)
+                .build();
+    }
+
+    /** What reads or waits until a socket is closed. */
+    private interface Ear {
+        void listen() throws IOException;
+    }
+
+    private static void start(Ear ear) {
+        Thread thread =
+                new Thread(
+                        () -> {
+                            try {
+                                ear.listen();
+                            } catch (SocketException | EOFException e) {
+                                return; // one of the two has hung up
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        "played-follower");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void close() throws IOException {
+        port.close();
+        hangUp();
+    }
+}

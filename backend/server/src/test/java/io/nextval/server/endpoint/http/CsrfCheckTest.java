@@ -1,0 +1,30 @@
+package io.nextval.server.endpoint.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaders;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Where others reach the port, by any name that points to it. */
+@Timeout(10)
+final class CsrfCheckTest {
+    private static HttpHeaders from(String origin) {
+        return new DefaultHttpHeaders().add("Host", "db1:7652").add("Origin", origin);
+    }
+
+    @Test
+    void aNameIsTheNodesOwnOnlyIfTheBrowserMustLogInThere() {
+        assertThat(CsrfCheck.sent(from("https://db1:7652"), true, true)).isFalse();
+        assertThat(CsrfCheck.sent(from("https://db1:7652"), true, false)).isTrue();
+        assertThat(CsrfCheck.sent(from("http://db1:7652"), true, true)).isTrue();
+    }
+
+    @Test
+    void aProgramMayUseAnyName() {
+        HttpHeaders program = new DefaultHttpHeaders().add("Host", "db1:7652");
+        assertThat(CsrfCheck.sent(program, false, false)).isFalse();
+    }
+}

@@ -1,0 +1,79 @@
+package io.nextval.server.monitoring.clusterstatus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
+import io.nextval.server.monitoring.instruments.DurationHistogram;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.util.List;
+
+@Timeout(30)
+class NodeStatusCodecTest {
+    private static final int BUCKETS = DurationHistogram.boundsNanos().length + 1;
+
+    private static ActivitySecond second(long numbers, int bucket, long calls) {
+        long[] durations = new long[BUCKETS];
+        durations[bucket] = calls;
+        return new ActivitySecond(numbers, durations);
+    }
+
+    @Test
+    void anotherNodeReadsWhatOneSays() throws IOException {
+        List<Follower> followers =
+                List.of(new Follower("n2", true, 0, 0), new Follower("n3", false, 48_211, 31));
+        NodeStatus said =
+                new NodeStatus(
+                        "0.1.0",
+                        12,
+                        1L << 40,
+                        1L << 41,
+                        true,
+                        1_800_000_000,
+                        1_700_000_000,
+                        List.of(
+                                new Membership(0, "", 7, 0, List.of()),
+                                new Membership(1, "n1", 9, 1234.5, followers)),
+                        List.of(
+                                second(Long.MAX_VALUE, 3, 17),
+                                ActivitySecond.IDLE,
+                                ActivitySecond.IDLE,
+                                second(1, BUCKETS - 1, 1)));
+
+        NodeStatus read = NodeStatusCodec.parse(NodeStatusCodec.of(said));
+
+        assertThat(read).usingRecursiveComparison().isEqualTo(said);
+        assertThat(read.seconds().get(1)).isSameAs(ActivitySecond.IDLE);
+    }
+
+    @Test
+    void skipsWhatLaterVersionsAdd() throws IOException {
+        NodeStatus read =
+                NodeStatusCodec.parse(
+                        "weather fine\nversion 9.0 beta\ngroup 1 n1 2 3.5 more\nsecond 5 51000:2\n");
+
+        assertThat(read.version()).isEqualTo("9.0");
+        assertThat(read.diskFree()).isEqualTo(-1);
+        assertThat(read.groups()).containsExactly(new Membership(1, "n1", 2, 3.5, List.of()));
+        assertThat(read.seconds().get(0).calls()).isEqualTo(2);
+        assertThat(read.seconds().get(0).medianNanos()).isBetween(50_000L, 60_000L);
+    }
+
+    @Test
+    void refusesWhatIsNoneOfThis() {
+        for (String text : List.of("disk full", "follower n1 heard 1 1", "second 5 x", "group")) {
+            assertThatThrownBy(() -> NodeStatusCodec.parse(text)).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void keepsNoMoreSecondsThanItsOwnLimit() throws IOException {
+        assertThat(NodeStatusCodec.parse("idle 2000000000\n").seconds())
+                .hasSize(ActivityRecorder.SECONDS);
+    }
+}

@@ -1,0 +1,81 @@
+package io.nextval.server.query;
+
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.monitoring.clusterstatus.ActivitySecond;
+import io.nextval.server.monitoring.clusterstatus.ClusterReport;
+import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
+import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
+import io.nextval.server.monitoring.clusterstatus.NodeStatus;
+import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.monitoring.clusterstatus.Problem;
+import io.nextval.server.monitoring.instruments.DurationHistogram;
+import io.nextval.server.state.view.KnownNode;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.UUID;
+
+/** How three nodes are of which one is down, and one is of an older version. */
+final class ListedFigures {
+    private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
+
+    private static final NodeStatus FIRST =
+            new NodeStatus(
+                    "0.1.0",
+                    12,
+                    5_000_000_000L,
+                    80_000_000_000L,
+                    false,
+                    1_800_000_000,
+                    1_700_000_000,
+                    List.of(),
+                    List.of(second(1_200, 100), second(1_000, 50)));
+
+    static final ClusterReport REPORT =
+            new ClusterReport(
+                    "n1",
+                    List.of(
+                            node("n1", true, FIRST),
+                            node("n2", true, null),
+                            node("n3", false, null)),
+                    List.of(
+                            new GroupReport(
+                                    1,
+                                    "n1",
+                                    7,
+                                    MEMBERS,
+                                    List.of("n4"),
+                                    4096,
+                                    1_100,
+                                    List.of(
+                                            new Follower("n2", true, 3, 0),
+                                            new Follower("n4", true, 48_211, 90))),
+                            new GroupReport(2, "", 7, MEMBERS, List.of(), 0, 0, List.of())),
+                    FIRST.seconds(),
+                    List.of(
+                            new Problem(
+                                    Problem.Kind.NODE_DOWN,
+                                    "node n3",
+                                    "node n3 does not answer",
+                                    "start it")));
+
+    private ListedFigures() {}
+
+    private static NodeReport node(String id, boolean up, @Nullable NodeStatus nodeStatus) {
+        NodeRecord record = new NodeRecord(id, new UUID(0, 1), "h:7651", "h", 7650, "");
+        return new NodeReport(new KnownNode(record, false, "", false, 1), up, false, 0, nodeStatus);
+    }
+
+    /** All calls took between 800 microseconds and a millisecond. */
+    private static ActivitySecond second(long numbers, long calls) {
+        long[] bounds = DurationHistogram.boundsNanos();
+        long[] durations = new long[bounds.length + 1];
+        int bucket = 0;
+        while (bounds[bucket] < 1_000_000) {
+            bucket++;
+        }
+        durations[bucket] = calls;
+        return new ActivitySecond(numbers, durations);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.nextval.server.query.value;
+
+import org.jspecify.annotations.NullMarked;

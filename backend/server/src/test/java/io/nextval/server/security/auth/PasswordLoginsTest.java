@@ -1,0 +1,132 @@
+package io.nextval.server.security.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nextval.server.config.Auth;
+import io.nextval.server.config.SecurityConfig;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.config.TlsConfig;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Passwords that come as they are: who gets in, what is remembered, and for how long. */
+@Timeout(60)
+final class PasswordLoginsTest {
+    private static final LoginConnection HERE =
+            new LoginConnection("10.0.0.1", "10.0.0.1:5", true, null, null);
+
+    private volatile List<LoginUser> users =
+            List.of(
+                    new LoginUser(7, "anna", Scram.verifier("secret")),
+                    new LoginUser(8, "bert", null));
+
+    private volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
+
+    private final PasswordLogins logins =
+            new PasswordLogins(
+                    new Authenticator(
+                            new SecurityConfig(Auth.SCRAM, "boss", null, false, TlsConfig.OFF),
+                            new LoginUsers() {
+                                @Override
+                                public List<LoginUser> known() {
+                                    return users;
+                                }
+
+                                @Override
+                                public CompletableFuture<List<LoginUser>> now() {
+                                    return answering.thenApply(done -> users);
+                                }
+
+                                @Override
+                                public boolean ready() {
+                                    return true;
+                                }
+                            }));
+
+    @AfterEach
+    void close() {
+        logins.close();
+    }
+
+    @Test
+    void letsInWhoKnowsThePasswordAndRemembersHim() {
+        assertThat(logins.remembered("anna", "secret")).isNull();
+        assertThat(logins.check(HERE, "anna", "secret").join())
+                .isEqualTo(new SessionUser(7, "anna"));
+        assertThat(logins.remembered("anna", "secret")).isEqualTo(new SessionUser(7, "anna"));
+        assertThat(logins.remembered("anna", "Secret")).isNull();
+        assertThat(logins.remembered("bert", "secret")).isNull();
+    }
+
+    @Test
+    void forgetsAPasswordThatWasChangedAndAUserWhoWasDropped() {
+        logins.check(HERE, "anna", "secret").join();
+        List<LoginUser> before = users;
+        users = List.of(new LoginUser(7, "anna", Scram.verifier("secret")));
+        assertThat(logins.remembered("anna", "secret")).as("another salt").isNull();
+        users = List.of();
+        assertThat(logins.remembered("anna", "secret")).isNull();
+        users = List.of(new LoginUser(9, "anna", before.get(0).verifier()));
+        assertThat(logins.remembered("anna", "secret")).as("another anna").isNull();
+    }
+
+    @Test
+    void refusesEverybodyElseInTheSameWords() {
+        for (String user : List.of("anna", "bert", "nobody")) {
+            for (String password : List.of("", "wrong", "x".repeat(5_000), "\u0000\ud800")) {
+                assertThatThrownBy(() -> logins.check(HERE, user, password).join())
+                        .hasRootCauseInstanceOf(LoginException.class)
+                        .hasRootCauseMessage(
+                                "password authentication failed for user \"" + user + "\"");
+            }
+        }
+    }
+
+    @Test
+    void checksFewPasswordsAtOnce() {
+        CompletableFuture<Void> later = new CompletableFuture<>();
+        answering = later;
+        List<CompletableFuture<SessionUser>> waiting = new ArrayList<>();
+        for (int i = 0; i < ServerLimits.PASSWORDS_PER_ADDRESS.asInt(); i++) {
+            waiting.add(logins.check(HERE, "anna", "secret"));
+        }
+        assertBusy(logins.check(HERE, "anna", "secret"));
+        LoginConnection elsewhere = new LoginConnection("10.0.0.2", "10.0.0.2:5", true, null, null);
+        waiting.add(logins.check(elsewhere, "anna", "secret"));
+        later.complete(null);
+        assertThat(waiting).allSatisfy(login -> assertThat(login.join().userId()).isEqualTo(7));
+        assertThat(logins.check(HERE, "anna", "secret").join().userId()).isEqualTo(7);
+    }
+
+    @Test
+    void refusesPasswordsBeyondThoseThatMayWait() {
+        CompletableFuture<Void> later = new CompletableFuture<>();
+        answering = later;
+        int places = ServerLimits.PASSWORDS_WAITING.asInt();
+        List<CompletableFuture<SessionUser>> logged = new ArrayList<>();
+        for (int i = 0; i < 3 * places; i++) {
+            LoginConnection from =
+                    new LoginConnection("10.0.1." + i, "10.0.1." + i + ":5", true, null, null);
+            logged.add(logins.check(from, "anna", "secret"));
+        }
+        later.complete(null);
+        long busy =
+                logged.stream().filter(login -> login.handle((u, e) -> e != null).join()).count();
+        assertThat(busy).isBetween(1L, 2L * places);
+        logged.stream()
+                .filter(CompletableFuture::isCompletedExceptionally)
+                .forEach(this::assertBusy);
+    }
+
+    private void assertBusy(CompletableFuture<SessionUser> login) {
+        assertThatThrownBy(login::join)
+                .hasRootCauseMessage("too many logins are being checked; try again soon");
+    }
+}

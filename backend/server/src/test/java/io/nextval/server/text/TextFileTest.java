@@ -1,0 +1,113 @@
+package io.nextval.server.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Text as people and Windows save it. */
+@Timeout(60)
+final class TextFileTest {
+    private static final String TEXT = "a = \u00e9\u20ac\ud83d\ude00\nb";
+
+    @TempDir private Path directory = Path.of("");
+
+    @ParameterizedTest
+    @CsvSource({
+        "UTF-8, ''",
+        "UTF-8, \uFEFF",
+        "UTF-16LE, ''",
+        "UTF-16LE, \uFEFF",
+        "UTF-16BE, ''",
+        "UTF-16BE, \uFEFF",
+        "UTF-32LE, \uFEFF",
+        "UTF-32BE, \uFEFF"
+    })
+    void findsOutTheEncoding(String encoding, String mark) throws IOException {
+        String text = TEXT.repeat(20_000);
+        Path file =
+                Files.write(
+                        directory.resolve("a"), (mark + text).getBytes(Charset.forName(encoding)));
+        try (BufferedReader reader = TextFile.open(file)) {
+            StringBuilder read = new StringBuilder();
+            for (int c = reader.read(); c >= 0; c = reader.read()) {
+                read.append((char) c);
+            }
+            assertThat(read.toString()).isEqualTo(text);
+        }
+        assertThat(TextFile.firstLine(file)).isEqualTo(TEXT.lines().findFirst().orElse(""));
+    }
+
+    @Test
+    void namesTheEncodingThatItCanNotRead() throws IOException {
+        Path file =
+                Files.write(
+                        directory.resolve("latin"),
+                        "a\r\nb\r\n\u00e9".getBytes(StandardCharsets.ISO_8859_1));
+        assertThatThrownBy(() -> read(TextFile.open(file)))
+                .isInstanceOf(UnreadableTextException.class)
+                .hasMessage(
+                        file
+                                + ", line 3: the byte E9 is no text in UTF-8; if the file is in"
+                                + " windows-1252 (Latin-1) or another old encoding, save it as"
+                                + " UTF-8");
+        assertThatThrownBy(() -> read(TextFile.open(file, null)))
+                .hasMessageEndingWith("save it as UTF-8, or say --encoding windows-1252");
+        assertThat(read(TextFile.open(file, Charset.forName("windows-1252")))).endsWith("\u00e9");
+    }
+
+    @Test
+    void keepsBytesThatAreNoText() throws IOException {
+        byte[] bytes = {'a', (byte) 0xFF, (byte) 0xE9, 'b', (byte) 0xC3};
+        assertThat(read(TextFile.withBytes(new ByteArrayInputStream(bytes), "x", null)))
+                .isEqualTo("a\uDCFF\uDCE9b\uDCC3");
+    }
+
+    @Test
+    void givesALineAsSoonAsItHasCome() throws IOException {
+        InputStream typed =
+                new InputStream() {
+                    private final byte[] line = "select 1;\n".getBytes(StandardCharsets.UTF_8);
+                    private int at;
+
+                    @Override
+                    public int read() {
+                        throw new IllegalStateException("it would wait here");
+                    }
+
+                    @Override
+                    public int read(byte[] target, int from, int length) {
+                        assertThat(at).as("it would wait here").isLessThan(line.length);
+                        System.arraycopy(line, 0, target, from, line.length);
+                        at = line.length;
+                        return at;
+                    }
+                };
+        assertThat(TextFile.buffered(typed, "x").readLine()).isEqualTo("select 1;");
+    }
+
+    private static String read(Reader reader) throws IOException {
+        try (reader) {
+            StringBuilder text = new StringBuilder();
+            char[] some = new char[3];
+            for (int count = reader.read(some); count >= 0; count = reader.read(some)) {
+                text.append(some, 0, count);
+            }
+            return text.toString();
+        }
+    }
+}

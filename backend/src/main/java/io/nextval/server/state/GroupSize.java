@@ -1,9 +1,0 @@
-package io.nextval.server.state;
-
-/**
- * How much a group holds.
- *
- * @param clients programs that are registered
- * @param answers those that are kept for their tickets
- */
-public record GroupSize(int sequences, int clients, int answers) {}

@@ -1,4 +1,0 @@
-package io.nextval.server.state;
-
-/** A sequence that keeps accounts, with them, at one entry of the log. Any thread. */
-public record SequenceAccounts(SequenceInfo sequence, AccountList accounts) {}

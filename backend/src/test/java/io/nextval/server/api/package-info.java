@@ -1,2 +1,0 @@
-/** Numbers over HTTP, as scripts ask for them. */
-package io.nextval.server.api;

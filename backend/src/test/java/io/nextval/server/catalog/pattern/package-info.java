@@ -1,4 +1,0 @@
-@NullMarked
-package io.nextval.server.catalog.pattern;
-
-import org.jspecify.annotations.NullMarked;

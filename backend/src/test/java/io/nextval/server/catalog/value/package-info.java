@@ -1,4 +1,0 @@
-@NullMarked
-package io.nextval.server.catalog.value;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,135 @@
+package io.nextval.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Requests;
+import io.nextval.testkit.Waits;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** A member's address and id, and a data directory that is not the member's. */
+@Timeout(240)
+@Tag("thorough")
+@Waits
+class ForeignDirectoryIT {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @TempDir Path directory;
+
+    @Test
+    void anEmptyDirectoryIsNotTakenForThatOfAMember() {
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
+            create(cluster);
+            draw(cluster, 1, 20);
+            cluster.stop(cluster.node("n3"));
+
+            assertThatThrownBy(() -> cluster.start("n3", directory.resolve("empty")))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessageContaining("knows node n3 as a member that had a log")
+                    .hasMessageContaining("ALTER CLUSTER REMOVE NODE n3");
+            draw(cluster, 21, 40);
+        }
+    }
+
+    /** Its log is the longer one, and so are its terms. */
+    @Test
+    void aDirectoryOfAnEarlierClusterAtTheSameAddressesHasNoPartInTheLaterOne() {
+        Map<String, HostPort> places = InProcessCluster.places();
+        Path earlier = directory.resolve("earlier");
+        try (InProcessCluster cluster = new InProcessCluster(earlier, places)) {
+            create(cluster);
+            draw(cluster, 1, 100);
+        }
+        try (InProcessCluster cluster = new InProcessCluster(directory.resolve("later"), places)) {
+            create(cluster);
+            draw(cluster, 1, 20);
+            cluster.stop(cluster.node("n1"));
+
+            assertIsLedByNobody(() -> cluster.start("n1", earlier.resolve("n1")));
+            draw(cluster, 21, 40);
+        }
+    }
+
+    /** Nodes ask where the others were last, and another cluster may be there. */
+    @Test
+    void aClusterThatMovedIsNotMistakenForTheOneThatIsInItsPlace() {
+        Map<String, HostPort> places = InProcessCluster.places();
+        Path moved = directory.resolve("moved");
+        try (InProcessCluster cluster = new InProcessCluster(moved, places)) {
+            create(cluster);
+            draw(cluster, 1, 20);
+        }
+        try (InProcessCluster later = new InProcessCluster(directory.resolve("later"), places)) {
+            create(later);
+            draw(later, 1, 100);
+
+            try (InProcessCluster cluster =
+                    new InProcessCluster(moved, InProcessCluster.places())) {
+                draw(cluster, 21, 40);
+            }
+            draw(later, 101, 120);
+        }
+    }
+
+    /** The node ends, or waits in vain for others of its cluster. */
+    private static void assertIsLedByNobody(Supplier<ClusterView> start) {
+        ClusterView node;
+        try {
+            node = start.get();
+        } catch (StartupException e) {
+            assertThat(e.exitCode()).isEqualTo(StartupException.EXIT_DATA);
+            return;
+        }
+        for (GroupReplica replica : node.replicas()) {
+            assertThat(replica.read(GroupState::knownNodes))
+                    .failsWithin(LIMIT)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(GroupUnavailableException.class);
+        }
+    }
+
+    private static void create(InProcessCluster cluster) {
+        int group = cluster.groupOf("public", "orders");
+        Answer created =
+                cluster.ask(
+                        group,
+                        new Command.CreateSequence(
+                                cluster.ticket(group),
+                                "public",
+                                "orders",
+                                Requests.bounded(1, 1, 1, 1_000_000, false),
+                                false,
+                                0));
+        assertThat(created).isInstanceOf(Answer.Done.class);
+    }
+
+    /** The next numbers are these. */
+    private static void draw(InProcessCluster cluster, long first, long last) {
+        int group = cluster.groupOf("public", "orders");
+        for (long number = first; number <= last; number++) {
+            Answer answer =
+                    cluster.ask(
+                            group,
+                            new Command.NextByName(
+                                    cluster.ticket(group), "public", "orders", 1, true));
+            assertThat(answer).isInstanceOf(Answer.Granted.class);
+            assertThat(((Answer.Granted) answer).first()).isEqualTo(number);
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.nextval.server.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.Replicas;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Requests;
+import io.nextval.server.state.view.KnownNode;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Nodes come to a cluster and go, and the numbers go on. */
+@Timeout(240)
+class MembershipControllerIT {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final int ORDERS = 1;
+
+    @TempDir Path directory;
+    private long last;
+
+    @Test
+    void growsFromOneNodeToThreeReplacesEachDiskAndShrinksToOne() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+
+            cluster.start("n2");
+            cluster.awaitMembers(ORDERS, List.of("n1"), List.of("n2"));
+            draw(cluster);
+            cluster.start("n3");
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3"), List.of());
+            cluster.awaitMembers(0, List.of("n1", "n2", "n3"), List.of());
+            draw(cluster);
+
+            for (String id : List.of("n1", "n2", "n3")) {
+                cluster.stop(id);
+                cluster.loseDirectory(id);
+                cluster.remove(id);
+                draw(cluster);
+                cluster.start(id);
+                cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3"), List.of());
+                cluster.awaitMembers(0, List.of("n1", "n2", "n3"), List.of());
+                draw(cluster);
+            }
+
+            for (String id : List.of("n1", "n3")) {
+                cluster.remove(id);
+                await(id + " ends by itself")
+                        .atMost(LIMIT)
+                        .untilAsserted(
+                                () ->
+                                        assertThat(cluster.node(id).ends())
+                                                .extracting(StartupException::exitCode)
+                                                .containsExactly(StartupException.EXIT_OK));
+                cluster.stop(id);
+                draw(cluster);
+            }
+            cluster.awaitMembers(ORDERS, List.of("n2"), List.of());
+        }
+    }
+
+    /** It has all that the member has. */
+    @Test
+    @Tag("thorough")
+    void aLearnerDoesNotTakeOverFromTheOnlyMember() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+            ClusterView learner = cluster.start("n2");
+            cluster.awaitMembers(0, List.of("n1"), List.of("n2"));
+            cluster.awaitMembers(ORDERS, List.of("n1"), List.of("n2"));
+            cluster.stop("n1");
+
+            assertThat(learner.replicas().get(ORDERS).read(GroupState::sequenceInfos))
+                    .failsWithin(LIMIT)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(GroupUnavailableException.class);
+
+            cluster.start("n1");
+            draw(cluster);
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aClusterThatGrowsToFiveNodesHasFiveVotersUnlessReplicasIsThree() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+            for (String id : List.of("n2", "n3", "n4", "n5")) {
+                cluster.start(id);
+            }
+
+            cluster.awaitMembers(0, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
+            draw(cluster);
+            Command.Ticketed three =
+                    new Command.SetReplicas(cluster.ticket(0), Replicas.explicit(3));
+            assertThat(cluster.ask(0, three)).isInstanceOf(Answer.Done.class);
+            cluster.awaitMembers(ORDERS, List.of("n2", "n3", "n4"), List.of("n1", "n5"));
+            draw(cluster);
+            Command.Ticketed five = new Command.SetReplicas(cluster.ticket(0), 5);
+            assertThat(cluster.ask(0, five)).isInstanceOf(Answer.Done.class);
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
+            draw(cluster);
+            await("the catalog knows all zones")
+                    .atMost(LIMIT)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(cluster.known())
+                                            .extracting(KnownNode::zone)
+                                            .containsExactly(
+                                                    "zone-n1", "zone-n2", "zone-n3", "zone-n4",
+                                                    "zone-n5"));
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aRemovalIsDoneOnceThoughTheCatalogsLeaderEndsMeanwhile() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+            cluster.start("n2");
+            cluster.start("n3");
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3"), List.of());
+            cluster.awaitMembers(0, List.of("n1", "n2", "n3"), List.of());
+            String leader = cluster.leader(0).nodeId();
+            String leaving = leader.equals("n3") ? "n2" : "n3";
+
+            cluster.beginToRemove(leaving);
+            cluster.stop(leader);
+            cluster.start(leader);
+
+            cluster.awaitForgotten(leaving);
+            assertThat(cluster.known()).hasSize(2).noneMatch(KnownNode::leaving);
+            draw(cluster);
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void nodesJoinOneThatHasMoved() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+            cluster.stop("n1");
+            cluster.move("n1");
+            cluster.start("n1");
+
+            cluster.start("n2");
+            cluster.start("n3");
+
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3"), List.of());
+            cluster.awaitMembers(0, List.of("n1", "n2", "n3"), List.of());
+            draw(cluster);
+        }
+    }
+
+    @Test
+    void aNodeWithTheIdOfAnotherIsNotLetInAndLeavesNothingBehind() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+            cluster.start("n2");
+            cluster.awaitMembers(ORDERS, List.of("n1"), List.of("n2"));
+            cluster.stop("n2");
+            cluster.loseDirectory("n2");
+
+            assertThatThrownBy(() -> cluster.start("n2"))
+                    .isInstanceOf(StartupException.class)
+                    .hasMessageContaining("the cluster does not let this node in")
+                    .hasMessageContaining("ALTER CLUSTER REMOVE NODE n2");
+
+            cluster.remove("n2");
+            cluster.start("n2");
+            cluster.awaitMembers(ORDERS, List.of("n1"), List.of("n2"));
+            draw(cluster);
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aRemovedNodeThatComesBackWithItsOldDirectoryEnds() {
+        try (GrowingCluster cluster = new GrowingCluster(directory)) {
+            create(cluster);
+            cluster.start("n2");
+            cluster.start("n3");
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3"), List.of());
+            cluster.awaitMembers(0, List.of("n1", "n2", "n3"), List.of());
+            cluster.stop("n3");
+            cluster.remove("n3");
+
+            assertThat(cluster.startInVain("n3")).contains("removed from the cluster");
+            cluster.awaitMembers(ORDERS, List.of("n1", "n2"), List.of());
+            draw(cluster);
+        }
+    }
+
+    private void create(GrowingCluster cluster) {
+        Answer created =
+                cluster.ask(
+                        ORDERS,
+                        new Command.CreateSequence(
+                                cluster.ticket(ORDERS),
+                                "public",
+                                "orders",
+                                Requests.bounded(1, 1, 1, 1_000_000, false),
+                                false,
+                                0));
+        assertThat(created).isInstanceOf(Answer.Done.class);
+        draw(cluster);
+    }
+
+    /** Each number is the next one, whoever leads. */
+    private void draw(GrowingCluster cluster) {
+        for (int i = 0; i < 20; i++) {
+            Answer answer =
+                    cluster.ask(
+                            ORDERS,
+                            new Command.NextByName(
+                                    cluster.ticket(ORDERS), "public", "orders", 1, true));
+            assertThat(answer).isInstanceOf(Answer.Granted.class);
+            assertThat(((Answer.Granted) answer).first()).isEqualTo(++last);
+        }
+    }
+}

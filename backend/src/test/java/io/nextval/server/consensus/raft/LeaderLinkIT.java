@@ -1,0 +1,82 @@
+package io.nextval.server.consensus.raft;
+
+import static io.nextval.server.consensus.raft.FeatureGate.MEMBERS;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
+
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Questions to the members of a group, which are others after a while. */
+@Timeout(60)
+class LeaderLinkIT {
+    private static final RaftPeerId SELF = RaftPeerId.valueOf("n1");
+
+    private final UUID clusterId = UUID.randomUUID();
+    private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
+
+    @TempDir Path directory;
+
+    @Test
+    void asksTheMembersThatThereAre() throws Exception {
+        try (PeerPort port2 = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                PeerPort port3 = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode n2 = start("n2", port2);
+                RaftNode n3 = start("n3", port3)) {
+            n2.create(n2.replicas().get(0));
+            RaftGroupId group = n2.replicas().get(0).groupId();
+            List<RaftPeer> two = List.of(peer("n1", port2), peer("n2", port2));
+            List<RaftPeer> three = List.of(two.get(0), two.get(1), peer("n3", port3));
+
+            try (LeaderLink link =
+                    new LeaderLink(
+                            0,
+                            new PeerCapabilities(),
+                            peers -> PeerClient.ordering(group, peers, ServerTls.OFF))) {
+                assertThat(link.allRead(MEMBERS, two.subList(0, 1), SELF).join()).isTrue();
+                assertThat(link.allRead(MEMBERS, two, SELF).join()).isTrue();
+                assertThat(link.allRead(MEMBERS, three, SELF).join())
+                        .as("n3 does not have the group yet")
+                        .isFalse();
+
+                n3.create(n3.replicas().get(0));
+                await().atMost(Duration.ofSeconds(20))
+                        .until(() -> link.allRead(MEMBERS, three, SELF).join());
+            }
+        }
+        assertThat(fatal).isEmpty();
+    }
+
+    private static RaftPeer peer(String id, PeerPort port) {
+        return RaftPeer.newBuilder().setId(id).setAddress(port.address().toString()).build();
+    }
+
+    private RaftNode start(String id, PeerPort port) {
+        return new RaftNode(
+                id,
+                clusterId,
+                1,
+                directory.resolve(id),
+                port,
+                Map.of(id, port.address()),
+                ServerTls.OFF,
+                fatal::add);
+    }
+}

@@ -1,0 +1,223 @@
+package io.nextval.server.consensus.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** One node of which the test knows more than its cluster does. */
+@Timeout(120)
+class RaftNodeIT {
+    private static final int APPEND_ENTRIES = 1;
+    private static final int PEER_LIST = 7;
+
+    /** Longer than what comes at the same time can be apart, shorter than an election. */
+    private static final long LONG_NANOS = 200_000_000;
+
+    private final UUID clusterId = UUID.randomUUID();
+    private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
+
+    @TempDir Path directory;
+
+    /** The thread that applies the log can be late, and the member follows another one by then. */
+    @Test
+    void aMemberThatIsToldTooLateThatItLeadsFollowsOn() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                PeerPort silent = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = start(port, Map.of("n1", port.address(), "n2", silent.address()))) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+
+            replica.lead(0);
+
+            assertThat(replica.leading()).isFalse();
+        }
+        assertThat(fatal).isEmpty();
+    }
+
+    /** A candidate ends its election only when it has waited for the votes, which come here too. */
+    @Test
+    void servesItsPortWhileAnElectionEndsBecauseOfANewLeader() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                PeerPort silent2 = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                PeerPort silent3 = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node =
+                        start(
+                                port,
+                                Map.of(
+                                        "n1", port.address(),
+                                        "n2", silent2.address(),
+                                        "n3", silent3.address()));
+                PeerSocket leader = new PeerSocket(port.address());
+                PeerSocket other = new PeerSocket(port.address())) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+            DivisionInfo info = Objects.requireNonNull(replica.division()).getInfo();
+
+            await("another peer is answered long before the new leader")
+                    .atMost(Duration.ofSeconds(40))
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(
+                            () -> {
+                                if (!info.isCandidate()) {
+                                    return false;
+                                }
+                                long term = info.getCurrentTerm() + 1;
+                                leader.send(APPEND_ENTRIES, heartbeat(replica.groupId(), term));
+                                other.send(PEER_LIST, Empty.getDefaultInstance());
+                                other.awaitAnswer();
+                                long answered = System.nanoTime();
+                                leader.awaitAnswer();
+                                return System.nanoTime() - answered > LONG_NANOS;
+                            });
+        }
+        assertThat(fatal).isEmpty();
+    }
+
+    /** A lone member elects itself. So would a node that nobody has let in yet, if it voted. */
+    @Test
+    void aNodeThatJoinsHasNoVoteBeforeItIsGivenOne() throws Exception {
+        String id = PeerIds.joined("n4", UUID.randomUUID());
+        for (String when : List.of("at its first start", "at the next")) {
+            try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                    RaftNode node = start(id, 2, port, Map.of(id, port.address()))) {
+                GroupReplica learner = node.replicas().get(0);
+                GroupReplica alone = node.replicas().get(1);
+                if (!node.exists(learner)) {
+                    node.createToLearn(learner);
+                    node.create(alone);
+                }
+
+                await("a group is led").atMost(Duration.ofSeconds(20)).until(alone::leading);
+
+                assertThat(learner.leading()).as(when).isFalse();
+                assertThat(learner.members()).as(when).isEmpty();
+                assertThat(Objects.requireNonNull(learner.division()).getInfo().isListener())
+                        .as(when)
+                        .isTrue();
+            }
+        }
+        assertThat(fatal).isEmpty();
+    }
+
+    private static MessageLite heartbeat(RaftGroupId group, long term) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(
+                        RaftRpcRequestProto.newBuilder()
+                                .setRequestorId(ByteString.copyFromUtf8("n2"))
+                                .setReplyId(ByteString.copyFromUtf8("n1"))
+                                .setRaftGroupId(
+                                        RaftGroupIdProto.newBuilder().setId(group.toByteString())))
+                .setLeaderTerm(term)
+                .build();
+    }
+
+    /** The side of a connection between nodes that asks, by the book of {@code PeerFrames}. */
+    private static final class PeerSocket implements Closeable {
+        private final Socket socket;
+        private final DataOutputStream out;
+        private final DataInputStream in;
+
+        PeerSocket(HostPort node) throws IOException {
+            socket = new Socket(node.host(), node.port());
+            socket.setTcpNoDelay(true);
+            out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
+            in = new DataInputStream(socket.getInputStream());
+            out.write(new byte[] {'N', 'X', 'V', 'R', 1});
+        }
+
+        void send(int call, MessageLite message) throws IOException {
+            byte[] bytes = message.toByteArray();
+            out.writeInt(1 + Long.BYTES + bytes.length);
+            out.writeByte(call);
+            out.writeLong(1);
+            out.write(bytes);
+            out.flush();
+        }
+
+        void awaitAnswer() throws IOException {
+            in.readFully(new byte[in.readInt()]);
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+
+    @Test
+    void aNodeThatCouldNotStartLeavesItsDirectoryFree() throws Exception {
+        serve();
+        Path log = log();
+        byte[] whole = Files.readAllBytes(log);
+        byte[] damaged = whole.clone();
+        damaged[12] ^= 1;
+        Files.write(log, damaged);
+        assertThatThrownBy(this::serve).isInstanceOf(StartupException.class);
+
+        Files.write(log, whole);
+        serve();
+        assertThat(fatal).isEmpty();
+    }
+
+    /** Alone, until the group is led. */
+    private void serve() throws IOException {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = start(port, Map.of("n1", port.address()))) {
+            GroupReplica replica = node.replicas().get(0);
+            if (!node.exists(replica)) {
+                node.create(replica);
+            }
+            await("the group is led").atMost(Duration.ofSeconds(20)).until(replica::leading);
+        }
+    }
+
+    private Path log() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(f -> f.getFileName().toString().startsWith("log_"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private RaftNode start(PeerPort port, Map<String, HostPort> peers) {
+        return start("n1", 1, port, peers);
+    }
+
+    private RaftNode start(String id, int groups, PeerPort port, Map<String, HostPort> peers) {
+        return new RaftNode(
+                id, clusterId, groups, directory, port, peers, ServerTls.OFF, fatal::add);
+    }
+}

@@ -1,0 +1,117 @@
+package io.nextval.server.consensus.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.state.Answer;
+
+import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.util.MD5FileUtil;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** A voter that becomes a learner closes its group and opens it again. */
+@Timeout(120)
+class ReopenIT {
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
+
+    @TempDir Path directory;
+
+    @Test
+    void theGroupOpensOnlyAfterTheSnapshotThatItsCloseBegan() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = open(port)) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+            GroupStateMachine before = write(replica);
+            // A snapshot of another group keeps the thread busy for longer than a group takes to
+            // open.
+            CountDownLatch reopened = new CountDownLatch(1);
+            Future<Boolean> overtaken =
+                    node.saver().submit(() -> reopened.await(2, TimeUnit.SECONDS));
+            CompletableFuture<LogEnd> meanwhile =
+                    CompletableFuture.supplyAsync(
+                            () -> {
+                                await().atMost(LIMIT).until(() -> !node.exists(replica));
+                                return node.logEnd(replica);
+                            });
+
+            node.reopen(replica);
+            reopened.countDown();
+
+            assertThat(overtaken.get()).isFalse();
+            assertThat(meanwhile.get().index())
+                    .as("what a peer's knowledge is compared with")
+                    .isGreaterThanOrEqualTo(before.getLastAppliedTermIndex().getIndex());
+            assertThat(Objects.requireNonNull(replica.machine()).getLatestSnapshot().getTermIndex())
+                    .isEqualTo(before.getLastAppliedTermIndex());
+        }
+        assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void aGroupThatCannotBeOpenedAgainStopsTheNode() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = open(port)) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+            File newest =
+                    ((SnapshotFiles) write(replica).getStateMachineStorage())
+                            .getSnapshotFile(9, 999);
+            Files.writeString(newest.toPath(), "damaged");
+            MD5FileUtil.saveMD5File(newest, MD5Hash.newInstance(new byte[16]));
+
+            node.reopen(replica);
+
+            assertThat(fatal).hasSize(1);
+            assertThat(fatal.get(0).exitCode()).isEqualTo(StartupException.EXIT_DATA);
+            assertThat(fatal.get(0)).hasMessageContainingAll("group 0", "is damaged");
+        }
+    }
+
+    private RaftNode open(PeerPort port) {
+        return new RaftNode(
+                "n1",
+                UUID.randomUUID(),
+                1,
+                directory,
+                port,
+                Map.of("n1", port.address()),
+                ServerTls.OFF,
+                fatal::add);
+    }
+
+    private static GroupStateMachine write(GroupReplica replica) throws Exception {
+        await("the group has a leader")
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(10))
+                .until(replica::leading);
+        Answer answer =
+                replica.order(new Command.RegisterClient(0, UUID.randomUUID()))
+                        .get(20, TimeUnit.SECONDS);
+        assertThat(answer).isInstanceOf(Answer.Registered.class);
+        return Objects.requireNonNull(replica.machine());
+    }
+}

@@ -1,0 +1,1 @@
+package io.nextval.server.endpoint.gateway;

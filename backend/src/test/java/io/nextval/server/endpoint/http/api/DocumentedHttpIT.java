@@ -1,0 +1,129 @@
+package io.nextval.server.endpoint.http.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.nextval.server.config.HostPort;
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.node.Node;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Runs the examples of docs/http.md as they stand, but for the name of the host. */
+@Timeout(240)
+final class DocumentedHttpIT {
+    private static final Path PAGE =
+            Path.of(System.getProperty("basedir", ".")).resolve("../docs/http.md");
+    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
+    private static final String HOST = "http://host:7652";
+
+    /** A key that survives only if the example encodes it. */
+    private static final String COMMIT = "1.4.0+77 job#1&x";
+
+    @TempDir Path directory;
+    private String node = "";
+
+    /** The first block of a language behind a heading. */
+    private String block(String heading, String language) throws IOException {
+        String page = Files.readString(PAGE);
+        Matcher block =
+                Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL).matcher(page);
+        assertThat(block.find(page.indexOf("# " + heading + "\n"))).as(heading).isTrue();
+        return block.group(1).replace(HOST, node);
+    }
+
+    private String run(String... command) throws Exception {
+        Path errors = directory.resolve("errors");
+        ProcessBuilder builder =
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .redirectError(errors.toFile());
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "NEXTVAL", node,
+                                "COMMIT", COMMIT,
+                                "GITHUB_SHA", COMMIT,
+                                "CI_COMMIT_SHA", COMMIT,
+                                "GITHUB_ENV", directory.resolve("env").toString()));
+        Process process = builder.start();
+        try {
+            process.getOutputStream().close();
+            String output =
+                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(errors)).isZero();
+            return output;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static boolean isHere(String program) {
+        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(place -> Files.isExecutable(Path.of(place, program)));
+    }
+
+    private Node start() {
+        return Node.start(
+                new NodeConfig("n1", directory.resolve("n1"), ANY, null, ANY, ANY, Map.of()));
+    }
+
+    private void awaitReady(Node started) throws InterruptedException {
+        assertThat(started.awaitReady(Duration.ofSeconds(90))).isTrue();
+        node = "http://" + started.httpAddress();
+    }
+
+    @Test
+    void theExamplesDrawNumbers() throws Exception {
+        try (Node started = start()) {
+            awaitReady(started);
+
+            List<String> commands = block("Numbers over HTTP", "sh").lines().toList();
+            assertThat(run("bash", "-ec", commands.get(0))).contains("\"public.builds\"");
+            assertThat(run("bash", "-ec", commands.get(1))).isEqualTo("1\n");
+
+            assertThat(run("bash", "-ec", block("Idempotency keys", "sh"))).isEqualTo("1\n");
+
+            List<Map<String, String>> steps = new Yaml().load(block("GitHub Actions", "yaml"));
+            run("bash", "-ec", steps.get(0).get("run"));
+            assertThat(directory.resolve("env")).as("the same commit").hasContent("BUILD=1");
+
+            Map<String, Map<String, List<String>>> jobs = new Yaml().load(block("GitLab", "yaml"));
+            String script = jobs.get("build").get("script").get(0);
+            assertThat(run("bash", "-ec", script + "\necho $BUILD")).isEqualTo("1\n");
+
+            run("curl", "-fsS", "-X", "PUT", node + "/v1/sequences/orders");
+            assertThat(run("python3", "-c", block("Python", "python"))).isEqualTo("1\n");
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void theExampleInGoDrawsANumber() throws Exception {
+        assumeTrue(isHere("go"), "go is not installed");
+        try (Node started = start()) {
+            awaitReady(started);
+            run("curl", "-fsS", "-X", "PUT", node + "/v1/sequences/orders");
+            Path program = Files.writeString(directory.resolve("main.go"), block("Go", "go"));
+            assertThat(run("go", "run", program.toString())).isEqualTo("1\n");
+        }
+    }
+}

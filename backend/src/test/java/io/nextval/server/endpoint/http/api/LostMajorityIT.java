@@ -1,0 +1,90 @@
+package io.nextval.server.endpoint.http.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.fixtures.ThreeNodes;
+import io.nextval.testkit.Waits;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Calls at the last of three nodes, when nobody can draw numbers any more. */
+@Tag("thorough")
+@Timeout(240)
+@Waits
+final class LostMajorityIT {
+    private static final int BEYOND = 20;
+    private static final String NEXT = "/v1/sequences/builds/next";
+
+    @TempDir Path directory;
+
+    @Test
+    void callsEndWithAWordAndHoldUpNothingElse() throws Exception {
+        try (ThreeNodes nodes = new ThreeNodes(directory)) {
+            HttpCaller caller = new HttpCaller("http://" + nodes.node(1).httpAddress());
+            Description description = new Description(caller.call("GET", "/openapi.yaml").body());
+            assertThat(caller.call("PUT", "/v1/sequences/builds").statusCode()).isEqualTo(201);
+            assertThat(caller.call("POST", NEXT).body()).isEqualTo("1\n");
+            nodes.node(2).close();
+            List<CompletableFuture<HttpResponse<String>>> calls =
+                    callsDuring(caller, nodes.node(3)::close);
+
+            int most = ServerLimits.HTTP_CALLS.asInt();
+            for (int i = 0; i < most + BEYOND; i++) {
+                calls.add(caller.begin("POST", NEXT));
+            }
+            long begun = System.nanoTime();
+            assertThat(caller.call("GET", "/health/live").statusCode()).isEqualTo(200);
+            assertThat(caller.call("GET", "/").statusCode()).isEqualTo(200);
+            assertThat(caller.call("GET", "/metrics").statusCode()).isEqualTo(200);
+            assertThat(System.nanoTime() - begun)
+                    .as("health, the page and metrics wait for no call")
+                    .isLessThan(
+                            TimeUnit.MILLISECONDS.toNanos(ServerLimits.HTTP_CALL_MILLIS.value()));
+
+            int tooMany = 0;
+            int unknown = 0;
+            for (CompletableFuture<HttpResponse<String>> each : calls) {
+                HttpResponse<String> answer = each.get(60, TimeUnit.SECONDS);
+                description.check("POST", answer);
+                if (answer.statusCode() == 200) {
+                    continue; // before the majority was lost
+                }
+                assertThat(answer.statusCode()).as(answer.body()).isIn(503, 504);
+                tooMany += answer.body().contains("too many calls") ? 1 : 0;
+                if (answer.statusCode() == 504) {
+                    assertThat(answer.body()).contains("outcome unknown", "Idempotency-Key");
+                    unknown++;
+                }
+            }
+            assertThat(tooMany).isGreaterThanOrEqualTo(BEYOND);
+            assertThat(unknown).isPositive();
+        }
+    }
+
+    /** Some of them reach the log of the last node, and wait there for the others. */
+    private static List<CompletableFuture<HttpResponse<String>>> callsDuring(
+            HttpCaller caller, Runnable work) throws InterruptedException {
+        List<CompletableFuture<HttpResponse<String>>> calls = new ArrayList<>();
+        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+        var unused =
+                thread.scheduleAtFixedRate(
+                        () -> calls.add(caller.begin("POST", NEXT)), 0, 50, TimeUnit.MILLISECONDS);
+        work.run();
+        thread.shutdown();
+        assertThat(thread.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+        return calls;
+    }
+}

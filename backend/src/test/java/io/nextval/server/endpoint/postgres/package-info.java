@@ -1,0 +1,2 @@
+/** PostgreSQL's protocol, as PostgreSQL's clients speak it. */
+package io.nextval.server.endpoint.postgres;

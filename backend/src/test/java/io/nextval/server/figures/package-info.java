@@ -1,5 +1,0 @@
-/** What the nodes do right now, gathered on one of them. */
-@NullMarked
-package io.nextval.server.figures;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,1 +1,0 @@
-package io.nextval.server.gateway;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.nextval.server.monitoring.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,0 @@
-/** PostgreSQL's protocol, as PostgreSQL's clients speak it. */
-package io.nextval.server.postgres;

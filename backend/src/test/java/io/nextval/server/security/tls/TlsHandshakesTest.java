@@ -1,0 +1,115 @@
+package io.nextval.server.security.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.nextval.authority.TestAuthority;
+import io.nextval.server.config.Auth;
+import io.nextval.server.config.ServerLimits;
+import io.nextval.server.config.TlsConfig;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+
+/** More handshakes at once than the node computes. */
+@Timeout(120)
+final class TlsHandshakesTest {
+    @TempDir private Path directory = Path.of("");
+
+    /** The first bytes of a client with TLS. */
+    private static ByteBuf hello() throws Exception {
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine("localhost", 1);
+        engine.setUseClientMode(true);
+        ByteBuffer bytes = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), bytes);
+        return Unpooled.wrappedBuffer(bytes.flip());
+    }
+
+    private static void occupy(Executor handshakes, int tasks, CountDownLatch until) {
+        for (int i = 0; i < tasks; i++) {
+            handshakes.execute(
+                    () -> {
+                        try {
+                            until.await();
+                        } catch (InterruptedException e) {
+                            Thread.currentThread().interrupt();
+                        }
+                    });
+        }
+    }
+
+    /** Else strangers could keep a node from coming back. */
+    @Test
+    void handshakesOfNodesDoNotWaitForThoseOfClients() throws Exception {
+        TestAuthority authority = new TestAuthority(directory, "ca");
+        TlsConfig config =
+                TlsNode.tls(
+                        TlsConfig.Mode.REQUIRE,
+                        authority.issue("node", "DNS:localhost"),
+                        authority.cert());
+        ServerTls tls = ServerTls.of(TlsNode.config(directory, Auth.TRUST, config));
+        CountDownLatch until = new CountDownLatch(1);
+        EmbeddedChannel node = new EmbeddedChannel(tls.fromPeer());
+        try {
+            int waiting = ServerLimits.TLS_HANDSHAKES_WAITING.asInt();
+            occupy(tls.clientHandshakes(), ServerTls.THREADS + waiting, until);
+            node.writeInbound(hello());
+            await().atMost(Duration.ofSeconds(60))
+                    .until(
+                            () -> {
+                                node.runPendingTasks();
+                                return !node.outboundMessages().isEmpty();
+                            });
+        } finally {
+            until.countDown();
+            tls.close();
+        }
+        node.finishAndReleaseAll();
+    }
+
+    @Test
+    void endsAConnectionBeyondTheHandshakesThatMayWait() throws Exception {
+        TestAuthority authority = new TestAuthority(directory, "ca");
+        TlsConfig config =
+                TlsNode.tls(TlsConfig.Mode.REQUIRE, authority.issue("node", "DNS:localhost"), null);
+        ServerTls tls = ServerTls.of(TlsNode.config(directory, Auth.TRUST, config));
+        CountDownLatch until = new CountDownLatch(1);
+        int waiting = ServerLimits.TLS_HANDSHAKES_WAITING.asInt();
+        EmbeddedChannel last = new EmbeddedChannel(tls.clientHandler());
+        EmbeddedChannel tooLate = new EmbeddedChannel(tls.clientHandler());
+        try {
+            occupy(tls.clientHandshakes(), ServerTls.THREADS + waiting - 1, until);
+            last.writeInbound(hello());
+            assertThatThrownBy(() -> tooLate.writeInbound(hello()))
+                    .hasStackTraceContaining("too many TLS handshakes wait");
+            assertThat(tooLate.isOpen()).isFalse();
+            assertThat(last.isOpen()).isTrue();
+            assertThat(last.outboundMessages()).isEmpty();
+        } finally {
+            until.countDown();
+            tls.close();
+        }
+        await().atMost(Duration.ofSeconds(60))
+                .until(
+                        () -> {
+                            last.runPendingTasks();
+                            return !last.outboundMessages().isEmpty();
+                        });
+        last.finishAndReleaseAll();
+        tooLate.finishAndReleaseAll();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.nextval.server.security.tls;
+
+import org.jspecify.annotations.NullMarked;

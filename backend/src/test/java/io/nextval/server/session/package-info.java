@@ -1,5 +1,0 @@
-/** Logins without sockets. */
-@NullMarked
-package io.nextval.server.session;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.nextval.server.tls;
-
-import org.jspecify.annotations.NullMarked;

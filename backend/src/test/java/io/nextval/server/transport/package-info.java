@@ -1,4 +1,0 @@
-@NullMarked
-package io.nextval.server.transport;
-
-import org.jspecify.annotations.NullMarked;

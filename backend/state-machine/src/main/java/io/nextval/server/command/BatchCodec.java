@@ -1,0 +1,83 @@
+package io.nextval.server.command;
+
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * A {@link Batch} as the bytes of a log entry, and back. Stateless; any thread.
+ *
+ * <pre>
+ * entry   := version u8 = 1 or 2 | log time (zigzag) | wall-clock time, in version 2 (LEB128)
+ *          | count (LEB128) | command…
+ * command := tag u8 | length (LEB128) | body
+ * </pre>
+ *
+ * <p>The length lets a reader name a command it does not know and where it stands; it does not let
+ * it skip one, for a node that skips what the others apply is no replica.
+ */
+public final class BatchCodec {
+    private static final String ENTRY = "log entry: ";
+    private static final int PLAIN = 1;
+    private static final int STAMPED = 2;
+
+    private BatchCodec() {}
+
+    /** The entry for this batch; equal batches have equal bytes. */
+    public static byte[] encode(Batch batch) {
+        int count = batch.commands().size();
+        ByteWriter out = new ByteWriter(16 + 32 * count, CommandFormatException::new);
+        out.writeByte(batch.wallMillis() == 0 ? PLAIN : STAMPED);
+        out.writeSigned(batch.logTimeMillis());
+        if (batch.wallMillis() != 0) {
+            out.writeUnsigned(batch.wallMillis());
+        }
+        out.writeUnsigned(count);
+        for (int i = 0; i < count; i++) {
+            CommandWriter.write(out, batch.commands().get(i));
+        }
+        return out.toByteArray();
+    }
+
+    /**
+     * Reads from the buffer's position to its limit; the buffer is not changed.
+     *
+     * @throws CommandFormatException if that is not exactly one entry of a known version
+     */
+    public static Batch decode(ByteBuffer entry) {
+        ByteReader in = new ByteReader(entry.duplicate(), BatchCodec::failure);
+        int version = in.readByte("version");
+        if (version != PLAIN && version != STAMPED) {
+            throw in.fail("log format version " + version + " is unknown (known: 1 and 2),");
+        }
+        long logTimeMillis = in.readSigned("log time");
+        long wallMillis =
+                version == PLAIN ? 0 : in.readUpTo(Batch.WALL_MILLIS_MAX, "wall-clock time");
+        in.require(version == PLAIN || wallMillis != 0, "a stamp without a time");
+        int count = in.readCount(CommandLimits.BATCH_COMMANDS_MAX, 2, "command count");
+        Command[] commands = new Command[count];
+        for (int i = 0; i < count; i++) {
+            commands[i] = command(in);
+        }
+        if (in.remaining() != 0) {
+            throw in.fail(in.remaining() + " bytes too many");
+        }
+        return new Batch(logTimeMillis, wallMillis, Arrays.asList(commands));
+    }
+
+    /** A command that cannot be is refused in its own words, with the place where it stands. */
+    private static Command command(ByteReader in) {
+        try {
+            return CommandReader.read(in);
+        } catch (CommandFormatException e) {
+            String problem = String.valueOf(e.getMessage());
+            throw problem.startsWith(ENTRY) ? e : in.fail(problem);
+        }
+    }
+
+    private static CommandFormatException failure(String problem) {
+        return new CommandFormatException(ENTRY + problem);
+    }
+}

@@ -1,0 +1,583 @@
+package io.nextval.server.state;
+
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.LaterCommand;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.SetBudget;
+import io.nextval.server.command.SetQuota;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.catalog.Catalog;
+import io.nextval.server.state.clients.ClientRecord;
+import io.nextval.server.state.clients.ClientRefusals;
+import io.nextval.server.state.clients.ClientTable;
+import io.nextval.server.state.clients.SecretNumber;
+import io.nextval.server.state.memory.GroupMemory;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.sequences.AccountCommands;
+import io.nextval.server.state.sequences.DatabaseCommands;
+import io.nextval.server.state.sequences.KeyCommands;
+import io.nextval.server.state.sequences.ListedSequences;
+import io.nextval.server.state.sequences.Locks;
+import io.nextval.server.state.sequences.Sequence;
+import io.nextval.server.state.sequences.SequenceCommands;
+import io.nextval.server.state.sequences.SequenceListing;
+import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.sequences.TaskSteps;
+import io.nextval.server.state.snapshot.SnapshotReader;
+import io.nextval.server.state.snapshot.SnapshotWriter;
+import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.DumpedKeys;
+import io.nextval.server.state.view.GroupSize;
+import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceList;
+import io.nextval.server.state.view.TaskInfo;
+import io.nextval.server.state.view.UserInfo;
+import io.nextval.wire.SlotRun;
+import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The replicated state of one group: a pure function of the entries that were applied to it. Used
+ * by the one thread that applies the group's log, except where a method says that any thread may
+ * call it. An exception from {@link #apply} means that the state is broken, and must stop the node.
+ *
+ * <p>Exactly once: a ticket's first entry is executed and its answer kept until the client says
+ * that it has it; every further entry with that ticket gets the same answer and changes nothing.
+ * What could break this is forgetting an answer that is asked for again. An answer is forgotten
+ * when its client settled the call (then the ticket is refused, NV003), or with its client, after
+ * an idle time that is longer than any client retries (then the registration is unknown, and stays
+ * so, see {@link SecretNumber}). In neither case is anything executed a second time.
+ *
+ * <p>Only {@link Answer.Moved} and {@link Answer.Busy} are not kept. At the first, the group knows
+ * nothing of that sequence, and the client asks its owner under another ticket. At the second, it
+ * tries the same ticket again, and the first try that is not refused in this way is the one that
+ * counts.
+ */
+public final class GroupState {
+    /** The number of the catalog group. */
+    public static final int CATALOG_GROUP = 0;
+
+    private final int group;
+    private final Catalog catalog = new Catalog();
+    private final Locks locks = new Locks();
+    private final SequenceTable sequences;
+    private final SequenceCommands commands;
+    private final DatabaseCommands ofDatabases;
+    private final AccountCommands ofAccounts;
+    private final KeyCommands ofKeys;
+    private final TaskSteps steps;
+    private final ClientTable clients = new ClientTable();
+    private final GroupMemory memory;
+    private volatile long logTimeMillis;
+    private volatile long appliedEntries;
+    private volatile int keyCount;
+    private long handedOut;
+
+    public GroupState(int group, long logTimeMillis, long appliedEntries) {
+        this.group = group;
+        this.logTimeMillis = logTimeMillis;
+        this.appliedEntries = appliedEntries;
+        sequences = new SequenceTable(group, locks);
+        commands = new SequenceCommands(sequences, locks);
+        ofDatabases = new DatabaseCommands(sequences, commands);
+        ofAccounts = new AccountCommands(sequences);
+        ofKeys = new KeyCommands(sequences, commands);
+        steps = new TaskSteps(sequences, locks);
+        memory = new GroupMemory(catalog, sequences, clients);
+        publishSizes();
+    }
+
+    /** The state of a group before its first entry. */
+    public static GroupState empty(int group) {
+        return new GroupState(group, 0, 0);
+    }
+
+    /**
+     * The state that made the snapshot.
+     *
+     * @throws io.nextval.server.state.snapshot.SnapshotFormatException if it is not a sound
+     *     snapshot of a known version
+     */
+    public static GroupState restore(byte[] snapshot) {
+        return restore(ByteBuffer.wrap(snapshot));
+    }
+
+    /**
+     * The same from a file that is too large for memory, as a buffer sees it; from 0 to its end.
+     */
+    public static GroupState restore(ByteBuffer snapshot) {
+        return SnapshotReader.read(snapshot);
+    }
+
+    /** The state as bytes; states with the same history have the same bytes. */
+    public byte[] snapshot() {
+        List<byte[]> pieces = new ArrayList<>();
+        long size =
+                beginSnapshot()
+                        .writeTo((bytes, length) -> pieces.add(Arrays.copyOf(bytes, length)));
+        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(size));
+        pieces.forEach(all::put);
+        return all.array();
+    }
+
+    /** The same to be written later, on any thread, while the state goes on. */
+    public SnapshotWriter beginSnapshot() {
+        return new SnapshotWriter(this);
+    }
+
+    /**
+     * Applies one entry.
+     *
+     * @return one answer for each command, in their order
+     * @throws BrokenStateException if an invariant does not hold
+     */
+    public List<Answer> apply(Batch batch) {
+        long now = Math.max(logTimeMillis, batch.logTimeMillis());
+        long entry = Math.addExact(appliedEntries, 1);
+        clients.evictIdle(now);
+        sequences.accountBook().at(batch.wallMillis());
+        if (batch.wallMillis() != 0) {
+            stamp(now);
+        }
+        sequences.begin(now);
+        if (group == CATALOG_GROUP) {
+            catalog.forget(now);
+        }
+        List<Command> asked = batch.commands();
+        Answer[] answers = new Answer[asked.size()];
+        for (int i = 0; i < answers.length; i++) {
+            Command command = asked.get(i);
+            answers[i] =
+                    command instanceof Command.Ticketed ticketed
+                            ? applyOnce(ticketed, now)
+                            : applyUnticketed(command, now, entry);
+        }
+        logTimeMillis = now;
+        appliedEntries = entry;
+        publishSizes();
+        return Collections.unmodifiableList(Arrays.asList(answers));
+    }
+
+    /** From here on all replicas are of a version that reads stamps. */
+    private void stamp(long now) {
+        if (!sequences.stamped()) {
+            sequences.setStamped();
+            sequences.keyOwners().restoreFromAccounts(now);
+        }
+    }
+
+    public void publishSizes() {
+        memory.publish();
+        keyCount = sequences.keys().table().size();
+    }
+
+    private Answer applyOnce(Command.Ticketed command, long now) {
+        Ticket ticket = command.ticket();
+        ClientRecord client = clients.find(ticket.registration(), now);
+        if (client == null) {
+            return Answers.EXPIRED;
+        }
+        if (group == CATALOG_GROUP) {
+            catalog.tasks().settle(client.answers, ticket.answeredBelow());
+        }
+        clients.settle(client, ticket.answeredBelow());
+        long call = ticket.call();
+        if (call < client.answeredBelow) {
+            return ClientRefusals.SETTLED;
+        }
+        Answer known = client.answers.find(call);
+        if (known != null) {
+            return known;
+        }
+        if (clients.refuses(client, call)) {
+            return clients.refusal();
+        }
+        sequences.accountBook().askedBy(client.userId());
+        Answer answer =
+                command instanceof Command.As as
+                        ? executeAs(as, now)
+                        : execute(command, Caller.ANYBODY, now);
+        handedOut += handedOut(answer);
+        if (answer != Answers.MOVED && answer != Answers.BUSY) {
+            clients.record(client, call, answer);
+        }
+        return answer;
+    }
+
+    /** How many numbers a new answer gives away; setval's names one, and gives none. */
+    private static long handedOut(Answer answer) {
+        if (answer instanceof Answer.Granted granted) {
+            return granted.increment() == 0 ? 0 : granted.count();
+        }
+        return answer instanceof Answer.Reserved reserved ? reserved.count() : 0;
+    }
+
+    private Answer executeAs(Command.As as, long now) {
+        if (group != CATALOG_GROUP) {
+            return execute(as.command(), Caller.of(as), now);
+        }
+        Caller caller = catalog.caller(as);
+        return caller == null
+                ? AccessRefusals.unknownCaller(as.userId())
+                : execute(as.command(), caller, now);
+    }
+
+    private Answer execute(Command.Ticketed command, Caller caller, long now) {
+        if (command instanceof Command.Next next) {
+            return commands.next(next, caller, now);
+        } else if (command instanceof Command.NextByName next) {
+            return commands.nextByName(next, caller, now);
+        } else if (command instanceof Command.Reserve reserve) {
+            return commands.reserve(reserve, caller, now);
+        } else if (command instanceof Command.CreateSequence create) {
+            return commands.create(create, caller, now);
+        } else if (command instanceof Command.DropSequence drop) {
+            return commands.drop(drop, caller, now);
+        } else if (command instanceof Command.AlterSequence alter) {
+            return commands.alter(alter, caller, now);
+        } else if (command instanceof Command.SetValue set) {
+            return commands.setValue(set, caller, now);
+        } else if (command instanceof Command.CommentSequence comment) {
+            return commands.comment(comment, caller);
+        } else if (command instanceof Command.AddKeys add) {
+            return ofKeys.addKeys(add, caller, now);
+        } else if (command instanceof Command.GrantOnSequence grant) {
+            return commands.grant(grant, caller, now);
+        } else if (command instanceof Command.SetSequenceOwner owner) {
+            return commands.setOwner(owner, caller, now);
+        } else if (command instanceof Command.ForDatabase asked) {
+            return ofDatabases.execute(asked, caller, now);
+        } else if (command instanceof Command.UseSequence use) {
+            return ofDatabases.use(use, caller, now);
+        } else if (command instanceof Command.EndNumbers end) {
+            return ofAccounts.end(end, caller);
+        } else if (command instanceof Command.ForgetNumbers forget) {
+            return ofAccounts.forget(forget, caller);
+        } else if (command instanceof LaterCommand) {
+            stamp(now);
+        }
+        if (command instanceof Advance advance) {
+            return commands.advance(advance, caller, now);
+        } else if (command instanceof RestoreAccounts add) {
+            return ofAccounts.add(add, caller, now);
+        } else if (command instanceof SetQuota quota) {
+            return commands.setQuota(quota, caller);
+        }
+        return group == CATALOG_GROUP
+                ? catalog.execute(command, caller, now)
+                : Refusals.otherKindOfGroup(group, false);
+    }
+
+    private Answer applyUnticketed(Command command, long now, long entry) {
+        if (command instanceof Command.RegisterClient register) {
+            return clients.register(register.userId(), register.clientId(), now);
+        } else if (command instanceof Command.Barrier) {
+            return Answers.DONE;
+        } else if (command instanceof SetBudget set) {
+            memory.set(
+                    new MemoryBudget(
+                            set.heapBytes(), set.dataBytes(), set.sideBytes(), set.ceilingBytes()));
+            sequences.keys().sweepAhead(now);
+            return Answers.DONE;
+        } else if (command instanceof Command.NumberFor number && group != CATALOG_GROUP) {
+            sequences.accountBook().askedBy(number.userId());
+            Answer answer = ofKeys.numberFor(number, now);
+            handedOut += handedOut(answer);
+            return answer;
+        }
+        return group == CATALOG_GROUP
+                ? applyToCatalog(command, now)
+                : applyToSequencer(command, now, entry);
+    }
+
+    private Answer applyToSequencer(Command command, long now, long entry) {
+        if (command instanceof Command.AdoptSlots adopt) {
+            return sequences.adopt(adopt.firstSlot(), adopt.lastSlot(), entry);
+        } else if (command instanceof Command.PrepareTask prepare) {
+            return steps.prepare(prepare, now);
+        } else if (command instanceof Command.FinishTask finish) {
+            return steps.finish(finish, now);
+        } else if (command instanceof Command.CreateStep create) {
+            return steps.create(create, now);
+        } else if (command instanceof Command.RememberDrops) {
+            sequences.droppedNumbers().remember();
+            return Answers.DONE;
+        }
+        return Refusals.otherKindOfGroup(group, false);
+    }
+
+    private Answer applyToCatalog(Command command, long now) {
+        if (command instanceof Command.AssignSlots assign) {
+            return catalog.assign(assign.runs());
+        } else if (command instanceof Command.DecideTask decide) {
+            return catalog.tasks().decide(decide.task(), decide.findings(), now);
+        } else if (command instanceof Command.CompleteTask complete) {
+            return catalog.tasks().complete(complete.task(), now);
+        }
+        Answer answer = catalog.nodes().apply(command);
+        return answer == null ? Refusals.otherKindOfGroup(group, true) : answer;
+    }
+
+    /** The group's number. Any thread. */
+    public int group() {
+        return group;
+    }
+
+    /** Log time of the last applied entry; never goes back. Any thread. */
+    public long logTimeMillis() {
+        return logTimeMillis;
+    }
+
+    /** How many entries were applied. Any thread. */
+    public long appliedEntries() {
+        return appliedEntries;
+    }
+
+    /**
+     * How many numbers this object has handed out, answers that were given again not counted: a
+     * figure of this node, and no part of the replicated state. The applying thread only.
+     */
+    public long handedOut() {
+        return handedOut;
+    }
+
+    /** How much the group holds. The applying thread only. */
+    public GroupSize size() {
+        return new GroupSize(sequences.size(), clients.size(), clients.recordedAnswers());
+    }
+
+    /** The group's memory budget and its use. Any thread. */
+    public GroupMemory memory() {
+        return memory;
+    }
+
+    /** The catalog's nodes, by id; empty in other groups. Any thread. */
+    public List<NodeRecord> nodes() {
+        return catalog.nodes().records();
+    }
+
+    /** The same with all that the catalog knows of them. Any thread. */
+    public List<KnownNode> knownNodes() {
+        return catalog.nodes().list();
+    }
+
+    /** How many members a sequencer group has if there are enough nodes. Any thread. */
+    public int replicas() {
+        return Replicas.voters(catalog.nodes().replicas());
+    }
+
+    /** The stored setting behind {@link #replicas}, a value of {@link Replicas}. Any thread. */
+    public int replicasSetting() {
+        return catalog.nodes().replicas();
+    }
+
+    /** The hosts from which nodes are to join, as a superuser has announced. Any thread. */
+    public List<String> expectedHosts() {
+        return catalog.nodes().expected().list();
+    }
+
+    /** Whether the node with this data directory was removed from the cluster. Any thread. */
+    public boolean removed(UUID incarnation) {
+        return catalog.nodes().removed(incarnation);
+    }
+
+    /** The catalog's slot map, by slot; empty before there is one. Any thread. */
+    public List<SlotRun> slots() {
+        return catalog.slots();
+    }
+
+    /** The slots that this group owns, by slot; empty before it was given any. Any thread. */
+    public List<SlotRun> ownedSlots() {
+        return sequences.ownedRuns();
+    }
+
+    /** Whether the log had a command of a database's, so that all members can read them. */
+    public boolean knowsDatabases() {
+        return !sequences.databases().isEmpty();
+    }
+
+    /** Whether the log had a command that came with members that change. Any thread. */
+    public boolean knowsMembers() {
+        return remembersDrops() || !catalog.nodes().plain();
+    }
+
+    /** The keys in one of {@link DumpedKeys#PARTS} parts of the table. The applying thread only. */
+    public List<DumpedKeys> dumpedKeys(int part) {
+        return sequences.keyOwners().dumped(part, logTimeMillis);
+    }
+
+    /** How many keys have a number. Any thread. */
+    public int keyCount() {
+        return keyCount;
+    }
+
+    /** See {@link SequenceTable#stamped}. Any thread. */
+    public boolean stamped() {
+        return sequences.stamped();
+    }
+
+    /** Whether the log had a command that came with keys, so that all members can read them. */
+    public boolean knowsKeys() {
+        return sequences.knowsKeys();
+    }
+
+    /**
+     * Whether the log had a task that creates several sequences, so that all members can read it;
+     * for as long at least as a client may ask for its outcome. Any thread.
+     */
+    public boolean knowsCreations() {
+        return catalog.tasks().hadCreations();
+    }
+
+    /** Whether the group remembers how far dropped sequences were. Any thread. */
+    public boolean remembersDrops() {
+        return sequences.droppedNumbers().remembers();
+    }
+
+    /**
+     * The sequences that passed 80, 90 or 99 % of their numbers by the latest entry, or were set
+     * beyond that; never those that cycle or have few. The applying thread only.
+     */
+    public List<SequenceInfo> nearEnds() {
+        return sequences.exhaustionMarks().noted();
+    }
+
+    /** All sequences of the group, in no order. The applying thread only. */
+    public List<SequenceInfo> sequenceInfos() {
+        return SequenceListing.infos(sequences, logTimeMillis);
+    }
+
+    /** The same, to be read on any thread. The applying thread only. */
+    public SequenceList sequenceList() {
+        return ListedSequences.of(sequences, logTimeMillis);
+    }
+
+    /**
+     * Puts a sequence further on, with all its keys, in a state that is taken out of its log to
+     * begin another one. Its accounts get the skipped range, with this reason.
+     */
+    public Answer moveOn(SequenceName name, long value, boolean called, String reason) {
+        Sequence sequence = sequences.find(name);
+        return sequence == null
+                ? Refusals.unknownRelation(name)
+                : commands.moveOn(sequence, value, called, reason);
+    }
+
+    /** The sequence with this id, null if there is none. The applying thread only. */
+    public @Nullable SequenceInfo sequenceInfo(long id) {
+        Sequence sequence = sequences.look(id);
+        return sequence == null ? null : sequence.info(logTimeMillis);
+    }
+
+    /** The sequence with this name, null if there is none. The applying thread only. */
+    public @Nullable SequenceInfo sequenceInfo(String schema, String name) {
+        Sequence sequence = sequences.look(new SequenceName(schema, name));
+        return sequence == null ? null : sequence.info(logTimeMillis);
+    }
+
+    /**
+     * The last number of the sequence with this id up to which all are settled or void; null if
+     * there is none, or the sequence keeps no accounts. The applying thread only.
+     */
+    public @Nullable Long settled(long id) {
+        Sequence sequence = sequences.look(id);
+        Accounts accounts = sequence == null ? null : sequence.accounts();
+        return accounts == null ? null : accounts.settled();
+    }
+
+    /** The account of a number, or the range around it; or null. The applying thread only. */
+    public @Nullable Account account(long id, long number) {
+        Sequence sequence = sequences.look(id);
+        Accounts accounts = sequence == null ? null : sequence.accounts();
+        return accounts == null ? null : accounts.find(number);
+    }
+
+    /**
+     * The name in the schema that is nearest to this one: the same in other case, or one at most
+     * two edits away, one for a name of three or four letters; null if there is none, as for every
+     * shorter name, or if the group has too many sequences to look. The applying thread only.
+     */
+    public @Nullable String nearestName(String schema, String name) {
+        return SequenceListing.nearestName(sequences, schema, name);
+    }
+
+    /**
+     * The catalog's schemas, by name, public among them; that one only in other groups. Any thread.
+     */
+    public List<SchemaInfo> schemas() {
+        return catalog.schemas().list();
+    }
+
+    /** The catalog's users, by name; empty in other groups. Any thread. */
+    public List<UserInfo> users() {
+        return catalog.users().list();
+    }
+
+    /** The user with this id, null if there is none or this is not the catalog. Any thread. */
+    public @Nullable UserInfo user(long id) {
+        return catalog.users().byId(id);
+    }
+
+    /** The user of this name, null if there is none or this is not the catalog. Any thread. */
+    public @Nullable UserInfo user(String name) {
+        return catalog.users().byName(name);
+    }
+
+    /** The task whose turn it is, null if there is none or this is not the catalog. Any thread. */
+    public @Nullable TaskInfo currentTask() {
+        return catalog.tasks().current();
+    }
+
+    /**
+     * What the client of a task is told; null while the task is open. A refusal if there is no such
+     * task, or if it was done so long ago that its client cannot ask any more. The applying thread
+     * only.
+     */
+    public @Nullable Answer taskOutcome(long taskId) {
+        return catalog.tasks().outcome(taskId);
+    }
+
+    /**
+     * The task that has locked something in this group, 0 if there is none. The applying thread
+     * only.
+     */
+    public long lockingTask() {
+        return locks.task();
+    }
+
+    public Locks locks() {
+        return locks;
+    }
+
+    public TaskSteps steps() {
+        return steps;
+    }
+
+    public Catalog catalog() {
+        return catalog;
+    }
+
+    public SequenceTable sequences() {
+        return sequences;
+    }
+
+    public ClientTable clients() {
+        return clients;
+    }
+}

@@ -1,0 +1,81 @@
+package io.nextval.server.state;
+
+import io.nextval.sql.SqlState;
+
+/**
+ * The refusals that several parts of the state have, in PostgreSQL's words where it has them. The
+ * texts of all refusals are recorded with the answers, so they are part of the replicated state.
+ */
+public final class Refusals {
+    private Refusals() {}
+
+    public static Answer unknownRelation(SequenceName name) {
+        return rejected(
+                SqlState.UNDEFINED_TABLE,
+                "relation \"" + name.display() + "\" does not exist",
+                "",
+                "");
+    }
+
+    public static Answer unknownSequence(SequenceName name) {
+        return rejected(
+                SqlState.UNDEFINED_TABLE,
+                "sequence \"" + name.display() + "\" does not exist",
+                "",
+                "");
+    }
+
+    /** For questions about numbers of which nobody kept accounts. */
+    public static Answer.Rejected noAccounts(SequenceName name) {
+        return rejected(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "sequence \"" + name.name() + "\" keeps no accounts of its numbers",
+                "",
+                "ALTER SEQUENCE "
+                        + name.display()
+                        + " WITH ACCOUNTS has it keep them from the next number on.");
+    }
+
+    /** The message of {@link #noMemory}. */
+    public static String noMemoryFor(String what) {
+        return "no room for " + what + ": the cluster's memory budget is used up";
+    }
+
+    /**
+     * For a command that would grow the data beyond the {@link
+     * io.nextval.server.state.memory.MemoryBudget}.
+     */
+    public static Answer.Rejected noMemory(String what) {
+        return rejected(
+                SqlState.PROGRAM_LIMIT,
+                noMemoryFor(what),
+                "Nothing was changed. The smallest heap in the cluster sets the budget.",
+                "Ask an operator to give every node a larger heap, or to free memory:"
+                        + " \"nextval status\" names the largest consumers.");
+    }
+
+    static Answer otherKindOfGroup(int group, boolean catalog) {
+        return rejected(
+                SqlState.WRONG_KIND_OF_GROUP,
+                "group " + group + " is " + (catalog ? "" : "not ") + "the catalog group",
+                "",
+                "");
+    }
+
+    public static Answer badSlots(String problem) {
+        return rejected(SqlState.INVALID_PARAMETER_VALUE, problem, "", "");
+    }
+
+    public static Answer.Rejected rejected(
+            String sqlState, String message, String detail, String hint) {
+        return new Answer.Rejected(sqlState, message, detail, hint);
+    }
+
+    public static Answer superusersOnly(String action) {
+        return rejected(
+                SqlState.INSUFFICIENT_PRIVILEGE,
+                "permission denied: only a superuser may " + action,
+                "",
+                "");
+    }
+}

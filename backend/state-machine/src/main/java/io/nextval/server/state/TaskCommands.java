@@ -1,0 +1,94 @@
+package io.nextval.server.state;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.NewSequence;
+import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.view.TaskInfo;
+import io.nextval.wire.SlotRun;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Derives the log commands with which each group takes part in a cross-group transaction. The
+ * coordinator and offline recovery both use it. Stateless.
+ */
+public final class TaskCommands {
+    private TaskCommands() {}
+
+    /** What each group that takes part is asked to prepare, by its number. */
+    public static Map<Integer, Command> prepareCommands(TaskInfo task, List<SlotRun> slots) {
+        if (task.task() instanceof Task.CreateSequences create) {
+            return createSteps(task.id(), create, slots);
+        }
+        Map<Integer, List<Target>> sequences = new TreeMap<>();
+        if (task.task().namedSchemas().isEmpty()) {
+            for (Target target : task.task().namedSequences()) {
+                for (int group : owners(target, slots)) {
+                    sequences.computeIfAbsent(group, g -> new ArrayList<>()).add(target);
+                }
+            }
+        } else {
+            slots.forEach(run -> sequences.put(run.group(), List.of()));
+        }
+        List<SchemaRef> schemas = task.schemas();
+        Map<Integer, Command> commands = new TreeMap<>();
+        sequences.forEach(
+                (group, targets) ->
+                        commands.put(
+                                group,
+                                new Command.PrepareTask(
+                                        task.id(),
+                                        targets,
+                                        schemas,
+                                        task.userId(),
+                                        task.task().grant())));
+        return commands;
+    }
+
+    /** The group that owns the sequence's slot; none before the slots were given away. */
+    private static List<Integer> owners(Target sequence, List<SlotRun> slots) {
+        int slot = Slots.of(sequence.schema(), sequence.name());
+        for (SlotRun run : slots) {
+            if (run.firstSlot() <= slot && slot <= run.lastSlot()) {
+                return List.of(run.group());
+            }
+        }
+        return List.of();
+    }
+
+    private static Map<Integer, Command> createSteps(
+            long id, Task.CreateSequences create, List<SlotRun> slots) {
+        Map<Integer, List<NewSequence>> sequences = new TreeMap<>();
+        for (NewSequence sequence : create.sequences()) {
+            for (int group : owners(sequence.target(), slots)) {
+                sequences.computeIfAbsent(group, g -> new ArrayList<>()).add(sequence);
+            }
+        }
+        Map<Integer, Command> commands = new TreeMap<>();
+        sequences.forEach(
+                (group, own) ->
+                        commands.put(
+                                group, new Command.CreateStep(id, false, create.owner(), own)));
+        return commands;
+    }
+
+    /** What each group is asked to do when the task is decided, by its number. */
+    public static Map<Integer, Command> finishCommands(TaskInfo task, List<SlotRun> slots) {
+        Map<Integer, Command> commands = prepareCommands(task, slots);
+        if (task.commit() && task.task() instanceof Task.CreateSequences) {
+            commands.replaceAll((group, c) -> ((Command.CreateStep) c).finished());
+            // Others may have locked what came behind the last one that is created.
+            for (SlotRun run : slots) {
+                commands.putIfAbsent(run.group(), new Command.FinishTask(task.id(), false));
+            }
+        } else {
+            commands.replaceAll((group, c) -> new Command.FinishTask(task.id(), task.commit()));
+        }
+        return commands;
+    }
+}

@@ -1,0 +1,533 @@
+package io.nextval.server.state.accounts;
+
+import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Grid;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.AccountList;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The accounts of one sequence, in the order in which its numbers were drawn. The applying thread
+ * only, but whoever has a {@link #copy} may read what was copied on any thread.
+ *
+ * <p>A sequence that keeps accounts never goes back, so the order of the draws is that of the
+ * numbers, upwards or downwards. So the numbers are found by halves, and once all up to a number
+ * have ended, no draw opens one before it: {@link #settled} only moves on. Only a restore adds
+ * accounts in between.
+ */
+public final class Accounts implements AccountList {
+    /** What came of the wish to settle a number or to make it void. */
+    public enum Ending {
+        ENDED,
+        /** It was said before, in the same words. */
+        SAID_BEFORE,
+        CONTRADICTED,
+        /** It is in a skipped range, which would be split. */
+        SKIPPED,
+        UNKNOWN,
+        FORGOTTEN
+    }
+
+    /** How many names of users the restored accounts of one sequence may have. */
+    public static final int RESTORED_USERS_MAX = 100_000;
+
+    private final boolean downwards;
+    private @Nullable AccountPage[] pages = {};
+    private int pageCount;
+
+    /** The pages with this owner are nobody else's. */
+    private final Object owner = new Object();
+
+    /** The first page with an open number; {@link #pageCount} if there is none. */
+    private int firstOpen;
+
+    /** The last number whose account was forgotten, null if none was. */
+    private @Nullable Long forgotten;
+
+    /** Never changed in place; the id of a name is minus one minus its index. */
+    private List<String> restoredUsers = List.of();
+
+    private long count;
+    private long bytes;
+    private long open;
+
+    /** The latest time of a draw while {@link #inTimeOrder} holds, else -1. Not replicated. */
+    private long latestMillis;
+
+    /**
+     * @param downwards whether the numbers fall
+     */
+    public Accounts(boolean downwards) {
+        this.downwards = downwards;
+    }
+
+    /** The same accounts; from now on only the copy may change. */
+    public Accounts copy() {
+        Accounts copy = new Accounts(downwards);
+        copy.pages = Arrays.copyOf(pages, pageCount);
+        copy.pageCount = pageCount;
+        copy.firstOpen = firstOpen;
+        copy.forgotten = forgotten;
+        copy.restoredUsers = restoredUsers;
+        copy.count = count;
+        copy.bytes = bytes;
+        copy.open = open;
+        copy.latestMillis = latestMillis;
+        return copy;
+    }
+
+    @Override
+    public boolean downwards() {
+        return downwards;
+    }
+
+    @Override
+    public boolean inTimeOrder() {
+        return latestMillis >= 0;
+    }
+
+    private void noteTime(long drawnMillis) {
+        latestMillis =
+                latestMillis < 0 || drawnMillis < Math.max(1, latestMillis) ? -1 : drawnMillis;
+    }
+
+    @Override
+    public String restoredUser(long id) {
+        return restoredUsers.get((int) (-1 - id));
+    }
+
+    public List<String> restoredUsers() {
+        return restoredUsers;
+    }
+
+    /** Gives these names the next ids. */
+    public void addRestoredUsers(Collection<String> names, AccountBook book) {
+        if (!names.isEmpty()) {
+            restoredUsers = Stream.concat(restoredUsers.stream(), names.stream()).toList();
+            took(0, names.stream().mapToLong(HeapBytes::text).sum(), 0, book);
+        }
+    }
+
+    private void took(long accounts, long moreBytes, long opened, AccountBook book) {
+        count += accounts;
+        bytes += moreBytes;
+        open += opened;
+        book.take(moreBytes);
+        book.opened(opened);
+    }
+
+    /** Whether the number lies between the first and the last account, both included. */
+    public boolean spans(long number) {
+        return pageCount > 0
+                && !before(number, page(0).first())
+                && !before(page(pageCount - 1).last(), number);
+    }
+
+    /** The last number that was drawn or skipped, null if there is none. */
+    public @Nullable Long last() {
+        return pageCount == 0 ? forgotten : (Long) page(pageCount - 1).last();
+    }
+
+    /**
+     * The last number up to which all have ended, itself included; null if the first one is open,
+     * or there is none.
+     */
+    public @Nullable Long settled() {
+        if (firstOpen == pageCount) {
+            return last();
+        }
+        Account[] accounts = page(firstOpen).accounts();
+        int index = indexOfOpen(accounts);
+        if (index > 0) {
+            return accounts[index - 1].last();
+        }
+        return firstOpen == 0 ? forgotten : (Long) page(firstOpen - 1).last();
+    }
+
+    /** The first number that is open, null if there is none. */
+    public @Nullable Account firstOpen() {
+        if (firstOpen == pageCount) {
+            return null;
+        }
+        Account[] accounts = page(firstOpen).accounts();
+        return accounts[indexOfOpen(accounts)];
+    }
+
+    private static int indexOfOpen(Account[] accounts) {
+        int index = 0;
+        while (!accounts[index].open()) {
+            index++;
+        }
+        return index;
+    }
+
+    /** Opens the accounts of numbers that were just drawn. */
+    public void drawn(
+            long first, long drawn, long increment, @Nullable String key, AccountBook book) {
+        long number = first;
+        AccountPage page = null;
+        for (long i = 0; i < drawn; i++) {
+            if (page == null || page.count() == AccountPage.ACCOUNTS_MAX) {
+                page = pageToAdd(book);
+            }
+            page.insert(page.count(), Account.drawn(number, book.wallMillis(), book.user(), key));
+            number += increment;
+        }
+        noteTime(book.wallMillis());
+        took(drawn, bytesOf(drawn, key), drawn, book);
+    }
+
+    /** What an account counts toward the memory budget. */
+    public static long heapBytesOf(Account account) {
+        return AccountBytes.of(account) + (account.open() ? HeapBytes.PREPAID_REASON : 0L);
+    }
+
+    /** What the accounts of numbers that are about to be drawn will count for the limit. */
+    public static long bytesOf(long drawn, @Nullable String key) {
+        return Math.multiplyExact(drawn, AccountBytes.EACH + AccountBytes.of(key));
+    }
+
+    private AccountPage pageToAdd(AccountBook book) {
+        if (pageCount > 0 && page(pageCount - 1).count() < AccountPage.ACCOUNTS_MAX) {
+            firstOpen = Math.min(firstOpen, pageCount - 1);
+            return own(pageCount - 1, book);
+        }
+        AccountPage page = new AccountPage(owner);
+        add(page);
+        book.unpacked(page);
+        return page;
+    }
+
+    private void add(AccountPage page) {
+        if (pageCount == pages.length) {
+            pages = Arrays.copyOf(pages, Math.max(4, pageCount + (pageCount >> 1)));
+        }
+        pages[pageCount] = page;
+        pageCount++;
+    }
+
+    /** Adds a page of a snapshot. */
+    void restored(Account[] accounts, byte[] packed, AccountBook book) {
+        AccountPage page = new AccountPage(owner, accounts, packed);
+        if (firstOpen == pageCount && page.open() == 0) {
+            firstOpen++;
+        }
+        add(page);
+        for (Account account : accounts) {
+            noteTime(account.drawnMillis());
+        }
+        took(page.count(), page.bytes(), page.open(), book);
+    }
+
+    AccountPage page(int index) {
+        AccountPage page = pages[index];
+        if (page == null) {
+            throw new BrokenStateException("page " + index + " of accounts is missing");
+        }
+        return page;
+    }
+
+    /** The page, unpacked, to be changed. */
+    private AccountPage own(int index, AccountBook book) {
+        AccountPage page = page(index);
+        if (page.owner != owner) {
+            page.replaced = true;
+            page = page.copy(owner);
+            pages[index] = page;
+            book.unpacked(page);
+        } else if (page.packed()) {
+            page.unpack();
+            book.unpacked(page);
+        }
+        page.used = true;
+        return page;
+    }
+
+    /** Whether a number is drawn before another one. */
+    public boolean before(long a, long b) {
+        return downwards ? a > b : a < b;
+    }
+
+    /** Whether this number can still be drawn, being behind all that were. */
+    public boolean isNew(long number) {
+        Long last = last();
+        return last == null || before(last, number);
+    }
+
+    /**
+     * Whether a sequence that is put at a value gives new numbers only.
+     *
+     * @param called whether the value counts as handed out, so that the next one follows it
+     */
+    public boolean goOn(long value, boolean called) {
+        Long last = last();
+        return isNew(value) || (called && last != null && last == value);
+    }
+
+    /** The page in which the number is if it is anywhere; -1 if it comes before all. */
+    int pageOf(long number) {
+        int low = 0;
+        int high = pageCount - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            if (before(number, page(middle).first())) {
+                high = middle - 1;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return high;
+    }
+
+    /** The index of the last account that does not begin after the number; -1 if all do. */
+    private int floor(Account[] accounts, int size, long number) {
+        int low = 0;
+        int high = size - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            if (before(number, accounts[middle].number())) {
+                high = middle - 1;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return high;
+    }
+
+    /** The account of a number, or the skipped range around it; null if there is none. */
+    public @Nullable Account find(long number) {
+        int at = pageOf(number);
+        if (at < 0 || before(page(at).last(), number)) {
+            return null;
+        }
+        Account[] accounts = page(at).accounts();
+        Account found = accounts[floor(accounts, page(at).count(), number)];
+        return before(found.last(), number) ? null : found;
+    }
+
+    /** The same, for a caller that looks at many neighbours: the page stays unpacked. */
+    public @Nullable Account find(long number, AccountBook book) {
+        int at = pageOf(number);
+        if (at >= 0 && !before(page(at).last(), number)) {
+            own(at, book);
+        }
+        return find(number);
+    }
+
+    /** Whether the number is at or before the last one whose account was forgotten. */
+    public boolean isForgotten(long number) {
+        return forgotten != null && !before(forgotten, number);
+    }
+
+    /** Whether a number is one of those that an account is about, and not between two of them. */
+    public static boolean isOf(Account account, long number) {
+        Account.Span span = account.span();
+        return span == null || new Grid(account.number(), span.step()).has(number);
+    }
+
+    @Override
+    public Iterator<Account> between(
+            long least, long greatest, boolean openOnly, boolean latestFirst) {
+        return new AccountCursor(
+                this,
+                downwards ? greatest : least,
+                downwards ? least : greatest,
+                openOnly,
+                latestFirst);
+    }
+
+    /**
+     * What {@link #end} would answer.
+     *
+     * @param reason why the number is void; null to settle it
+     */
+    public Ending ending(long number, @Nullable String reason) {
+        Account account = find(number);
+        if (account == null) {
+            return isForgotten(number) ? Ending.FORGOTTEN : Ending.UNKNOWN;
+        } else if (account.span() != null) {
+            return isOf(account, number) ? Ending.SKIPPED : Ending.UNKNOWN;
+        } else if (account.open()) {
+            return Ending.ENDED;
+        }
+        boolean same =
+                reason == null
+                        ? account.state() == Account.State.SETTLED
+                        : reason.equals(account.reason());
+        return same ? Ending.SAID_BEFORE : Ending.CONTRADICTED;
+    }
+
+    /** Settles an open or skipped number, or makes it void if there is a reason. */
+    public void end(long number, @Nullable String reason, AccountBook book) {
+        Account found = Objects.requireNonNull(find(number, book));
+        Account drawn = found.open() ? found : Account.drawn(number, 0, 0, null);
+        put(drawn.ended(reason, book.wallMillis(), book.user()), book);
+    }
+
+    /**
+     * Puts an account at its place. One number replaces the account of that number, or is cut out
+     * of its skipped range. A range must not overlap any account.
+     */
+    public void put(Account account, AccountBook book) {
+        long number = account.number();
+        Account there = find(number, book);
+        if (there == null && isNew(number)) {
+            noteTime(account.drawnMillis());
+        } else if (there == null || there.drawnMillis() != account.drawnMillis()) {
+            latestMillis = -1;
+        }
+        Account.Span span = there == null ? null : there.span();
+        if (there != null && span != null && number != there.number()) {
+            place(there.part(there.number(), number - span.step()), book);
+        }
+        place(account, book);
+        if (there != null && span != null && number != span.last()) {
+            place(there.part(number + span.step(), span.last()), book);
+        }
+        skipEndedPages();
+    }
+
+    private void skipEndedPages() {
+        while (firstOpen < pageCount && page(firstOpen).open() == 0) {
+            firstOpen++;
+        }
+    }
+
+    /** Inserts an account, or replaces the one that begins with the same number. */
+    private void place(Account account, AccountBook book) {
+        int at = Math.max(0, pageOf(account.number()));
+        AccountPage page = pageCount == 0 ? pageToAdd(book) : own(at, book);
+        int index = floor(page.accounts(), page.count(), account.number());
+        if (index >= 0 && page.accounts()[index].number() == account.number()) {
+            Account old = page.accounts()[index];
+            took(-1, -AccountBytes.of(old), old.open() ? -1 : 0, book);
+            page.set(index, account);
+        } else if (page.count() < AccountPage.ACCOUNTS_MAX) {
+            page.insert(index + 1, account);
+        } else {
+            split(at, index + 1, account, book);
+        }
+        took(1, AccountBytes.of(account), account.open() ? 1 : 0, book);
+        if (account.open()) {
+            firstOpen = Math.min(firstOpen, at);
+        }
+    }
+
+    /**
+     * Inserts into a full page. The last page stays full, because accounts mostly come in order.
+     */
+    private void split(int at, int index, Account account, AccountBook book) {
+        AccountPage full = page(at);
+        List<Account> all = new ArrayList<>(Arrays.asList(full.accounts()));
+        all.add(index, account);
+        int kept = at == pageCount - 1 ? Math.max(index, all.size() / 2) : all.size() / 2;
+        Account[] left = all.subList(0, kept).toArray(new Account[0]);
+        Account[] right = all.subList(kept, all.size()).toArray(new Account[0]);
+        full.replaced = true;
+        add(full);
+        System.arraycopy(pages, at + 1, pages, at + 2, pageCount - at - 2);
+        pages[at] = new AccountPage(owner, left, left);
+        pages[at + 1] = new AccountPage(owner, right, right);
+        firstOpen += firstOpen > at ? 1 : 0;
+        book.unpacked(page(at));
+        book.unpacked(page(at + 1));
+    }
+
+    /**
+     * Forgets the accounts of all numbers up to this one, which have ended; returns how many. A
+     * skipped range that reaches beyond the number stays whole.
+     */
+    public long forget(long upTo, AccountBook book) {
+        long countBefore = count;
+        int pagesGone = 0;
+        while (pagesGone < pageCount && !before(upTo, page(pagesGone).last())) {
+            AccountPage page = page(pagesGone);
+            took(-page.count(), -page.bytes(), 0, book);
+            page.replaced = true;
+            forgotten = page.last();
+            pagesGone++;
+        }
+        pageCount -= pagesGone;
+        firstOpen -= pagesGone;
+        pages = Arrays.copyOfRange(pages, pagesGone, pagesGone + pageCount);
+        if (pageCount > 0 && !before(upTo, page(0).first())) {
+            forgetInFirst(upTo, book);
+        }
+        return countBefore - count;
+    }
+
+    private void forgetInFirst(long upTo, AccountBook book) {
+        AccountPage page = page(0);
+        Account[] accounts = page.accounts();
+        int gone = 0;
+        while (!before(upTo, accounts[gone].last())) {
+            gone++;
+        }
+        if (gone == 0) {
+            return;
+        }
+        forgotten = accounts[gone - 1].last();
+        Account[] rest = Arrays.copyOfRange(accounts, gone, page.count());
+        AccountPage left = new AccountPage(owner, rest, rest);
+        page.replaced = true;
+        pages[0] = left;
+        took(-gone, left.bytes() - page.bytes(), 0, book);
+        book.unpacked(left);
+    }
+
+    /** Takes over how far a backup had forgotten, unless there are accounts up to there. */
+    public void restoreForgotten(long upTo) {
+        if (!isForgotten(upTo) && (pageCount == 0 || before(upTo, page(0).first()))) {
+            forgotten = upTo;
+        }
+    }
+
+    /** How many accounts there are; a skipped range is one. */
+    public long count() {
+        return count;
+    }
+
+    /** What all accounts count together for the limit of the group. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** The same with what open numbers have reserved, see {@link AccountBook#heapBytes}. */
+    public long heapBytes() {
+        return bytes + open * HeapBytes.PREPAID_REASON;
+    }
+
+    /** Takes all accounts out of the book; the sequence keeps them no more. */
+    public void close(AccountBook book) {
+        book.take(-bytes);
+        book.opened(-open);
+    }
+
+    /** The last number whose account was forgotten, null if none was. */
+    public @Nullable Long forgotten() {
+        return forgotten;
+    }
+
+    void setForgotten(@Nullable Long upTo) {
+        forgotten = upTo;
+    }
+
+    public int pageCount() {
+        return pageCount;
+    }
+
+    /** A page as a snapshot has it. */
+    byte[] pageInSnapshot(int index) {
+        return page(index).bytesInSnapshot();
+    }
+}

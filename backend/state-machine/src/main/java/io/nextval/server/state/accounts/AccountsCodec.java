@@ -1,0 +1,112 @@
+package io.nextval.server.state.accounts;
+
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.CommandLimits;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.view.Account;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The accounts of a sequence in a snapshot, see {@link SnapshotFormat}. Stateless. */
+public final class AccountsCodec {
+    private static final int PAGES_MAX =
+            (int) (StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX / AccountBytes.EACH);
+
+    private static final int PAGE_BYTES_MAX = 1 << 24;
+
+    private AccountsCodec() {}
+
+    /** What comes before the pages. */
+    public static void writeBefore(ByteWriter out, int version, Accounts accounts) {
+        Long forgotten = accounts.forgotten();
+        out.writeBoolean(forgotten != null);
+        if (forgotten != null) {
+            out.writeSigned(forgotten);
+        }
+        if (version >= SnapshotFormat.WITH_BUDGET) {
+            out.writeUnsigned(accounts.restoredUsers().size());
+            accounts.restoredUsers().forEach(out::writeText);
+        }
+        out.writeUnsigned(accounts.pageCount());
+    }
+
+    /** One page; they come in their order. */
+    public static void writePage(ByteWriter out, Accounts accounts, int page) {
+        byte[] packed = accounts.pageInSnapshot(page);
+        out.writeUnsigned(packed.length);
+        out.writeBytes(packed);
+    }
+
+    /** Reads accounts into the book. */
+    public static Accounts read(ByteReader in, int version, boolean downwards, AccountBook book) {
+        Accounts accounts = new Accounts(downwards);
+        accounts.setForgotten(
+                in.readBoolean("are accounts forgotten") ? in.readSigned("forgotten") : null);
+        boolean dated = version >= SnapshotFormat.WITH_BUDGET;
+        if (dated) {
+            readUsers(in, accounts, book);
+        }
+        int pages = in.readCount(PAGES_MAX, 8, "pages of accounts");
+        for (int i = 0; i < pages; i++) {
+            byte[] packed =
+                    in.readBytes(in.readCount(PAGE_BYTES_MAX, 1, "bytes of accounts"), "accounts");
+            Account[] page =
+                    PackedAccounts.unpack(
+                            new ByteReader(ByteBuffer.wrap(packed), in::fail),
+                            AccountPage.ACCOUNTS_MAX);
+            // There is one way to write a page. It tells texts that are no UTF-8, too.
+            in.require(
+                    Arrays.equals(packed, PackedAccounts.pack(page, page.length)),
+                    "accounts that nobody packs so,");
+            if (!dated) {
+                Arrays.setAll(page, at -> page[at].undated());
+                packed = PackedAccounts.pack(page, page.length);
+            }
+            check(in, page, accounts, dated);
+            accounts.restored(page, packed, book);
+            in.require(book.isPossible(), "too many accounts");
+        }
+        return accounts;
+    }
+
+    private static void readUsers(ByteReader in, Accounts accounts, AccountBook book) {
+        int count = in.readCount(Accounts.RESTORED_USERS_MAX, 2, "users of accounts");
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            names.add(in.readText(CommandLimits.NAME_BYTES_MAX, "user name"));
+        }
+        accounts.addRestoredUsers(names, book);
+    }
+
+    private static void check(ByteReader in, Account[] page, Accounts accounts, boolean dated) {
+        Long before = accounts.last();
+        for (Account account : page) {
+            long number = account.number();
+            Account.Span span = account.span();
+            in.require(
+                    before == null || accounts.before(before, number),
+                    "account of " + number + " is out of order,");
+            in.require(
+                    Batch.isWallTime(account.drawnMillis())
+                            && Batch.isWallTime(account.endedMillis())
+                            && Math.min(account.drawer(), account.ender())
+                                    >= -accounts.restoredUsers().size()
+                            && !"".equals(account.reason())
+                            && !"".equals(account.key())
+                            && (span == null
+                                    || (dated
+                                            && span.step() < 0 == accounts.downwards()
+                                            && AccountEntry.isRange(
+                                                    number, span.last(), span.step()))),
+                    "account of " + number + " is impossible,");
+            before = account.last();
+        }
+    }
+}

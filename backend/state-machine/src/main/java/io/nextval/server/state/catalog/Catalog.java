@@ -1,0 +1,191 @@
+package io.nextval.server.state.catalog;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetMonitor;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SlotRuns;
+import io.nextval.server.state.access.Access;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.access.Users;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.server.state.view.UserInfo;
+import io.nextval.wire.SlotRun;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The catalog's part of the state: nodes, the slot map, schemas, users and tasks. Changed by the
+ * applying thread only; what the accessors give is immutable and may be read by any thread.
+ */
+public final class Catalog {
+    /** The cluster's name in messages where PostgreSQL names a database. */
+    private static final String DATABASE = "nextval";
+
+    private final Nodes nodes = new Nodes();
+    private volatile List<SlotRun> slots = List.of();
+    private final Schemas schemas = new Schemas();
+    private final Users users = new Users();
+    private final TaskQueue tasks = new TaskQueue(schemas);
+    private long dataBytesMax = Long.MAX_VALUE;
+
+    public void setBudget(MemoryBudget budget) {
+        dataBytesMax = budget.dataBytes();
+        tasks.setBytesMax(budget.taskBytesMax());
+    }
+
+    /** What users and schemas count toward {@link MemoryBudget#dataBytes}. */
+    public long dataBytes() {
+        return users.heapBytes() + schemas.heapBytes();
+    }
+
+    /** How many more bytes they may take; below 0 if they exceed the budget. */
+    private long roomBytes() {
+        return dataBytesMax - dataBytes();
+    }
+
+    /** Forgets what nobody can ask for any more. */
+    public void forget(long nowMillis) {
+        tasks.forget(nowMillis);
+        schemas.droppedBlocks().forget(nowMillis);
+    }
+
+    public Answer assign(List<SlotRun> runs) {
+        if (!slots.isEmpty()) {
+            return Answers.unchanged("the slots were assigned before");
+        }
+        List<SlotRun> sorted = SlotRuns.sorted(runs);
+        String problem = SlotRuns.problemOf(sorted);
+        if (problem != null) {
+            return Refusals.badSlots(problem);
+        }
+        slots = sorted;
+        return Answers.DONE;
+    }
+
+    public Nodes nodes() {
+        return nodes;
+    }
+
+    /**
+     * The caller as the catalog knows it, which is better than what the node believed that passed
+     * the command on; null for a user that was dropped.
+     */
+    public @Nullable Caller caller(Command.As as) {
+        UserInfo user = users.byId(as.userId());
+        return user == null ? null : new Caller(user.id(), user.superuser());
+    }
+
+    public Answer execute(Command.Ticketed command, Caller caller, long nowMillis) {
+        if (command instanceof Command.CreateSchema create) {
+            return createSchema(create, caller);
+        } else if (command instanceof Command.BeginTask begin) {
+            return tasks.begin(begin.task(), caller, nowMillis);
+        } else if (command instanceof Command.GrantOnSchema grant) {
+            GrantChange change =
+                    new GrantChange(grant.revoke(), grant.privileges(), grant.userIds());
+            return grant(List.of(grant.schema()), change, caller);
+        } else if (command instanceof Command.GrantOnSchemas grant) {
+            return grant(grant.schemas(), grant.change(), caller);
+        } else if (command instanceof Command.CreateUser create) {
+            return users.create(create, caller, roomBytes());
+        } else if (command instanceof Command.AlterUser alter) {
+            return users.alter(alter, caller);
+        } else if (command instanceof SetMonitor set) {
+            return users.setMonitor(set.names(), set.member(), caller);
+        } else if (command instanceof Command.DropUser drop) {
+            return users.drop(drop, caller, schemas.list());
+        } else if (command instanceof Command.RemoveNode remove) {
+            return nodes.remove(remove.node(), caller);
+        } else if (command instanceof Command.SetReplicas set) {
+            return nodes.setReplicas(set.replicas(), caller);
+        } else if (command instanceof Command.ExpectHost expect) {
+            return nodes.expect(expect.host(), caller);
+        }
+        throw new BrokenStateException("no way to apply " + command.getClass().getName());
+    }
+
+    private Answer createSchema(Command.CreateSchema command, Caller caller) {
+        if (!caller.unchecked()) {
+            return AccessRefusals.denied("database " + DATABASE);
+        }
+        return tasks.concerns(command.name())
+                ? Answers.BUSY
+                : schemas.create(command.name(), command.ifNotExists(), caller.id(), roomBytes());
+    }
+
+    /**
+     * On all of the schemas or on none. Those on which the caller has privileges without being the
+     * owner are passed over, with a warning.
+     */
+    private Answer grant(List<String> names, GrantChange change, Caller caller) {
+        List<SchemaInfo> found = new ArrayList<>();
+        for (String name : names) {
+            if (tasks.concerns(name)) {
+                return Answers.BUSY;
+            }
+            SchemaInfo schema = schemas.info(name);
+            if (schema == null) {
+                return CatalogRefusals.unknownSchema(name);
+            }
+            found.add(schema);
+        }
+        List<SchemaInfo> changes = new ArrayList<>();
+        List<NoticeText> warnings = new ArrayList<>();
+        long moreGrants = 0;
+        for (SchemaInfo schema : found) {
+            String name = schema.name();
+            Access access = schema.access();
+            if (!caller.owns(access)) {
+                if (!access.allows(caller.id(), Privileges.ON_SCHEMA)) {
+                    return AccessRefusals.denied("schema " + name);
+                }
+                warnings.add(AccessRefusals.passedOver('"' + name + '"', change.revoke()));
+                continue;
+            }
+            Access changed = access.changed(change, Privileges.ON_SCHEMA);
+            if (changed == null) {
+                return AccessRefusals.tooManyGrants("schema " + name);
+            }
+            changes.add(schema.with(changed));
+            moreGrants += changed.grants().size() - access.grants().size();
+        }
+        for (long user : changes.isEmpty() ? List.<Long>of() : change.userIds()) {
+            if (user != Privileges.PUBLIC && users.byId(user) == null) {
+                return AccessRefusals.unknownUser(user);
+            }
+        }
+        if (!change.revoke() && moreGrants > 0 && moreGrants * HeapBytes.GRANT > roomBytes()) {
+            return Refusals.noMemory("more grants");
+        }
+        changes.forEach(schemas::put);
+        return warnings.isEmpty() ? Answers.DONE : new Answer.Done(Answers.few(warnings));
+    }
+
+    public Users users() {
+        return users;
+    }
+
+    public Schemas schemas() {
+        return schemas;
+    }
+
+    public TaskQueue tasks() {
+        return tasks;
+    }
+
+    public List<SlotRun> slots() {
+        return slots;
+    }
+}

@@ -1,0 +1,219 @@
+package io.nextval.server.state.clients;
+
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.memory.MemoryBudget;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * The clients of a group and the answers they may ask for again. The applying thread only.
+ *
+ * <p>The clients form a list in the order in which they were last seen. Log time never goes back,
+ * so moving a client to the end keeps the list sorted, and those that were idle for too long are
+ * always at its start: forgetting them costs what there is to forget.
+ */
+public final class ClientTable {
+    /** Its buckets become trees, so no numbers, however chosen by clients, make it slow. */
+    private final Map<Long, ClientRecord> byRegistration = new HashMap<>();
+
+    private final Map<UUID, ClientRecord> byClientId = new HashMap<>();
+
+    /** The share of each user who has clients, by its id. */
+    private final Map<Long, UserShare> shares = new HashMap<>();
+
+    private @Nullable ClientRecord oldest;
+    private @Nullable ClientRecord newest;
+
+    /** How many registrations were given. */
+    private long registrations;
+
+    /** The answers in all windows, and what they take of a node's memory. */
+    private int recordedAnswers;
+
+    private long answerBytes;
+
+    private int clientsMax = StateLimits.CLIENTS_PER_GROUP_MAX;
+    private long answerBytesMax = StateLimits.ANSWER_BYTES_PER_GROUP_MAX;
+
+    /** Lowers or raises the limits; clients and answers beyond them stay. */
+    public void setBudget(MemoryBudget budget) {
+        clientsMax = budget.clientsMax();
+        answerBytesMax = budget.answerBytesMax();
+    }
+
+    /** Forgets every client that was not seen for longer than the retention. */
+    public void evictIdle(long nowMillis) {
+        ClientRecord client = oldest;
+        while (client != null
+                && nowMillis - client.lastSeenMillis > StateLimits.TICKET_RETENTION_MILLIS) {
+            unlink(client);
+            byRegistration.remove(client.registration);
+            byClientId.remove(client.clientId);
+            client.share.clients--;
+            if (client.share.clients == 0) {
+                shares.remove(client.share.userId);
+            }
+            recordedAnswers -= client.answers.size();
+            take(client, -client.answers.bytes());
+            client = oldest;
+        }
+    }
+
+    /** Gives a client of this user, 0 for nobody, a registration that only it knows. */
+    public Answer register(long userId, UUID clientId, long nowMillis) {
+        UUID keptId = SecretNumber.keptId(userId, clientId);
+        ClientRecord known = byClientId.get(keptId);
+        if (known != null) {
+            seen(known, nowMillis);
+            return new Answer.Registered(known.registration);
+        } else if (size() >= clientsMax) {
+            return ClientRefusals.tooManyClients(clientsMax);
+        }
+        UserShare share = share(userId);
+        if (!share.mayGrow(share.clients, clientsMax - size())) {
+            return ClientRefusals.tooManyClientsOfUser(share.clients);
+        }
+        long registration;
+        do {
+            registrations = Math.addExact(registrations, 1);
+            registration = SecretNumber.of(clientId, registrations);
+        } while (byRegistration.containsKey(registration));
+        add(new ClientRecord(registration, keptId, share, nowMillis));
+        return new Answer.Registered(registration);
+    }
+
+    /** The client with this registration, now seen, or null. */
+    public @Nullable ClientRecord find(long registration, long nowMillis) {
+        ClientRecord client = byRegistration.get(registration);
+        if (client != null) {
+            seen(client, nowMillis);
+        }
+        return client;
+    }
+
+    /** Forgets the answers to all calls below; a lower number than before changes nothing. */
+    public void settle(ClientRecord client, long answeredBelow) {
+        if (answeredBelow > client.answeredBelow) {
+            client.answeredBelow = answeredBelow;
+            long before = client.answers.bytes();
+            recordedAnswers -= client.answers.dropBelow(answeredBelow);
+            take(client, client.answers.bytes() - before);
+        }
+    }
+
+    /**
+     * Whether an unknown call is refused for lack of room; see {@link ClientRecord#refusedUpTo}.
+     */
+    public boolean refuses(ClientRecord client, long call) {
+        if (client.answers.size() >= StateLimits.ANSWERS_PER_CLIENT_MAX
+                || recordedAnswers >= StateLimits.ANSWERS_PER_GROUP_MAX
+                || !hasBytesLeft(client)) {
+            client.refusedUpTo = Math.max(client.refusedUpTo, call);
+            return true;
+        }
+        return call <= client.refusedUpTo;
+    }
+
+    private boolean hasBytesLeft(ClientRecord client) {
+        return client.answers.bytes() < StateLimits.ANSWER_BYTES_PER_CLIENT_MAX
+                && client.share.mayGrow(client.share.answerBytes, answerBytesMax - answerBytes);
+    }
+
+    public void record(ClientRecord client, long call, Answer answer) {
+        long before = client.answers.bytes();
+        client.answers.put(call, answer);
+        recordedAnswers++;
+        take(client, client.answers.bytes() - before);
+    }
+
+    private void take(ClientRecord client, long bytes) {
+        client.share.answerBytes += bytes;
+        answerBytes += bytes;
+    }
+
+    /** Adds a client as the newest; false if its registration or its id was there before. */
+    boolean add(ClientRecord client) {
+        link(client);
+        client.share.clients++;
+        return byRegistration.put(client.registration, client) == null
+                && byClientId.put(client.clientId, client) == null;
+    }
+
+    /** The share of this user, made if there is none; to be given to one that is added. */
+    UserShare share(long userId) {
+        return shares.computeIfAbsent(userId, UserShare::new);
+    }
+
+    public int size() {
+        return byClientId.size();
+    }
+
+    /** The answer to a call that {@link #refuses}. */
+    public Answer refusal() {
+        return answerBytesMax == StateLimits.ANSWER_BYTES_PER_GROUP_MAX
+                ? ClientRefusals.TOO_MANY_UNANSWERED
+                : ClientRefusals.TOO_MANY_UNANSWERED_FOR_HEAP;
+    }
+
+    /** What the recorded answers of all clients take. */
+    public long answerBytes() {
+        return answerBytes;
+    }
+
+    public int recordedAnswers() {
+        return recordedAnswers;
+    }
+
+    long registrations() {
+        return registrations;
+    }
+
+    void setRegistrations(long count) {
+        registrations = count;
+    }
+
+    /** The one that was idle for longest; {@link ClientRecord#newer} leads on. */
+    @Nullable ClientRecord oldest() {
+        return oldest;
+    }
+
+    private void seen(ClientRecord client, long nowMillis) {
+        client.lastSeenMillis = nowMillis;
+        if (client != newest) {
+            unlink(client);
+            link(client);
+        }
+    }
+
+    private void link(ClientRecord client) {
+        ClientRecord before = newest;
+        client.older = before;
+        client.newer = null;
+        newest = client;
+        if (before == null) {
+            oldest = client;
+        } else {
+            before.newer = client;
+        }
+    }
+
+    private void unlink(ClientRecord client) {
+        ClientRecord before = client.older;
+        ClientRecord behind = client.newer;
+        if (before == null) {
+            oldest = behind;
+        } else {
+            before.newer = behind;
+        }
+        if (behind == null) {
+            newest = before;
+        } else {
+            behind.older = before;
+        }
+    }
+}

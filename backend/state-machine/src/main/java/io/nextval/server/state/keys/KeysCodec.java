@@ -1,0 +1,56 @@
+package io.nextval.server.state.keys;
+
+import io.nextval.server.state.StateLimits;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * The keys of a snapshot, see {@link io.nextval.server.state.snapshot.SnapshotFormat}. Stateless.
+ */
+public final class KeysCodec {
+    /** Bytes of an entry. */
+    public static final int ENTRY_BYTES = 32;
+
+    private KeysCodec() {}
+
+    /** What comes before the entries, their number included. */
+    public static void writeBefore(ByteWriter out, Keys keys) {
+        out.writeUnsigned(keys.lastHistory());
+        out.writeUnsigned(keys.sweptSegment());
+        out.writeUnsigned(keys.sweptAt());
+        out.writeUnsigned(keys.table().size());
+    }
+
+    /** One entry; they come by their ids. */
+    public static void write(ByteWriter out, long high, long low, long value, long mark) {
+        out.writeFixedLong(high);
+        out.writeFixedLong(low);
+        out.writeFixedLong(value);
+        out.writeFixedLong(mark);
+    }
+
+    /** Reads what comes before the entries; returns how many follow. */
+    public static int readBefore(ByteReader in, Keys keys, long logTimeMillis) {
+        int lastHistory = (int) in.readUpTo(Integer.MAX_VALUE, "last history of keys");
+        int sweptSegment = (int) in.readUpTo(KeyTable.SEGMENTS - 1, "swept segment");
+        long sweptAt = in.readUpTo(logTimeMillis / Keys.SWEEP_MILLIS + 1, "time of the sweep");
+        keys.restored(lastHistory, sweptSegment, sweptAt);
+        return in.readCount(StateLimits.KEYS_PER_GROUP_MAX, 0, "key count");
+    }
+
+    /** Reads some of the entries, in their order. */
+    public static void read(ByteReader in, Keys keys, int count, long logTimeMillis) {
+        for (int i = 0; i < count; i++) {
+            long high = in.readFixedLong("key id");
+            long low = in.readFixedLong("key id");
+            long value = in.readFixedLong("number of a key");
+            long mark = in.readFixedLong("mark of a key");
+            int history = Keys.historyOf(mark);
+            in.require(
+                    history > 0 && Keys.secondsOf(mark) <= logTimeMillis / 1_000,
+                    "a key of no history or of the future,");
+            in.require(keys.table().append(high, low, value, mark), "a key out of order,");
+            keys.restored(mark);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.nextval.server.state.memory;
+
+import io.nextval.server.state.catalog.Catalog;
+import io.nextval.server.state.clients.ClientTable;
+import io.nextval.server.state.memory.MemoryUsage.Kind;
+import io.nextval.server.state.sequences.LargestSequences;
+import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.view.SequenceMemory;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * A group's memory budget and its use. The applying thread only, except where a method says that
+ * any thread may call it.
+ */
+public final class GroupMemory {
+    private final Catalog catalog;
+    private final SequenceTable sequences;
+    private final ClientTable clients;
+    private volatile MemoryBudget budget = MemoryBudget.NONE;
+    private volatile long dataBytes;
+
+    public GroupMemory(Catalog catalog, SequenceTable sequences, ClientTable clients) {
+        this.catalog = catalog;
+        this.sequences = sequences;
+        this.clients = clients;
+    }
+
+    /** Nothing is removed if the state is larger than the new budget; it only cannot grow. */
+    public void set(MemoryBudget to) {
+        budget = to;
+        catalog.setBudget(to);
+        sequences.setBudget(to);
+        clients.setBudget(to);
+    }
+
+    /** Called after each entry and after a snapshot is read. */
+    public void publish() {
+        dataBytes = sequences.dataBytes() + catalog.dataBytes();
+    }
+
+    /** Any thread. */
+    public MemoryBudget budget() {
+        return budget;
+    }
+
+    /** {@link MemoryUsage#dataBytes} after the last entry. Any thread. */
+    public long dataBytes() {
+        return dataBytes;
+    }
+
+    public MemoryUsage usage() {
+        Map<Kind, Long> bytes = new EnumMap<>(Kind.class);
+        sequences.memory().addTo(bytes);
+        bytes.put(Kind.CATALOG, catalog.dataBytes());
+        bytes.put(Kind.TASKS, catalog.tasks().bytes());
+        bytes.put(Kind.CLIENTS, (long) clients.size() * HeapBytes.CLIENT);
+        bytes.put(Kind.ANSWERS, clients.answerBytes());
+        return new MemoryUsage(bytes);
+    }
+
+    /**
+     * Begins a search for the sequences that use most memory. The result looks at every sequence,
+     * and may be called on any thread while the log goes on.
+     */
+    public Supplier<List<SequenceMemory>> largest(int count) {
+        LargestSequences search = new LargestSequences(sequences);
+        return () -> search.find(count);
+    }
+}

@@ -1,0 +1,121 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.Account;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+/** The refusals of sequences that keep accounts. */
+final class AccountAnswers {
+
+    private AccountAnswers() {}
+
+    private static String shown(SequenceName name) {
+        return "sequence \"" + name.name() + '"';
+    }
+
+    static Answer notDrawn(SequenceName name, long number) {
+        return Refusals.rejected(
+                SqlState.INVALID_PARAMETER_VALUE,
+                "number " + number + " was not drawn from " + shown(name),
+                "It is not among the numbers that were drawn since it keeps accounts.",
+                "nextval.numbers shows them; nextval reconcile adds earlier ones.");
+    }
+
+    static Answer forgotten(SequenceName name, long number) {
+        return Refusals.rejected(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "the account of number " + number + " of " + shown(name) + " was forgotten",
+                "All numbers up to it were settled or void.",
+                "");
+    }
+
+    /**
+     * @param reason why the number is void; null if it is settled
+     */
+    static Answer contradicted(SequenceName name, long number, @Nullable String reason) {
+        return reason == null
+                ? Refusals.rejected(
+                        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                        "number " + number + " of " + shown(name) + " is settled",
+                        "What has this number is stored.",
+                        "Cancel it by a document of its own, with a number of its own.")
+                : Refusals.rejected(
+                        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                        "number " + number + " of " + shown(name) + " is void",
+                        "The reason that was given: " + reason,
+                        "Draw another number, with a new key if you use number_for.");
+    }
+
+    static Answer stillOpen(SequenceName name, long number) {
+        return Refusals.rejected(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                "number " + number + " of " + shown(name) + " is still open",
+                "Accounts are forgotten only when all numbers before are settled or void.",
+                "Settle it or make it void first, or forget only the numbers before it.");
+    }
+
+    static Answer wouldGoBack(SequenceName name, @Nullable Long last) {
+        return Refusals.rejected(
+                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                shown(name)
+                        + " keeps accounts, so it can not go back: "
+                        + last
+                        + " was drawn or skipped",
+                "No number may have two accounts.",
+                "Choose a value after "
+                        + last
+                        + ". Going back needs ALTER SEQUENCE "
+                        + name.display()
+                        + " WITHOUT ACCOUNTS, which deletes all its accounts.");
+    }
+
+    static Answer tooManyAtOnce(SequenceName name, long count) {
+        return Refusals.rejected(
+                SqlState.PROGRAM_LIMIT,
+                count
+                        + " numbers are more than "
+                        + shown(name)
+                        + ", which keeps accounts, gives at once",
+                "The limit is " + StateLimits.ACCOUNTS_PER_DRAW_MAX + '.',
+                "Draw them in several statements, or skip numbers with advance.");
+    }
+
+    static Answer full() {
+        return Refusals.rejected(
+                SqlState.PROGRAM_LIMIT,
+                "there is no room for more accounts: all of a group may take "
+                        + StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX
+                        + " bytes",
+                "Nothing was done.",
+                "Ask an operator to free memory: nextval.sequence_usage shows what each sequence holds.");
+    }
+
+    static NoticeText voidKey(SequenceName name, Account account) {
+        return new NoticeText(
+                Answer.VOID_KEY,
+                "the key has number "
+                        + account.number()
+                        + " of "
+                        + shown(name)
+                        + ", which is void ("
+                        + account.reason()
+                        + "); use a new key for a new number");
+    }
+
+    static Answer reasonTooLong() {
+        return Refusals.rejected(
+                SqlState.PROGRAM_LIMIT,
+                "no room for a long reason: the memory for accounts and its reserve are used up",
+                "Nothing was changed.",
+                "Give a reason of at most "
+                        + HeapBytes.PREPAID_REASON
+                        + " bytes, which always fits.");
+    }
+}

@@ -1,0 +1,233 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.accounts.AccountBook;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.view.Account;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What sequences that keep accounts are told of their numbers: whoever may draw them may say what
+ * became of them, and their owner may have the oldest forgotten. The applying thread only.
+ *
+ * <p>Answers have a number of numbers, in the form of SETVAL's.
+ */
+public final class AccountCommands {
+    private final SequenceTable table;
+
+    public AccountCommands(SequenceTable table) {
+        this.table = table;
+    }
+
+    /** Why so many numbers cannot be drawn now; null if they can. */
+    static @Nullable Answer refusal(
+            Sequence sequence, long count, @Nullable String key, SequenceTable table) {
+        if (sequence.accounts() == null || count < 1) {
+            return null;
+        } else if (count > StateLimits.ACCOUNTS_PER_DRAW_MAX) {
+            return AccountAnswers.tooManyAtOnce(sequence.name(), count);
+        }
+        long bytes = Accounts.bytesOf(count, key);
+        if (!table.memory().budget().isSet()) {
+            return table.accountBook().hasRoom(bytes)
+                    ? Quotas.refusal(table, sequence, 0, count, bytes)
+                    : AccountAnswers.full();
+        }
+        return noRoom(
+                table,
+                sequence,
+                key == null ? 0 : 1,
+                count,
+                bytes + count * HeapBytes.PREPAID_REASON);
+    }
+
+    /** Why there is no room for so many more keys, and accounts of so many bytes; or null. */
+    static @Nullable Answer noRoom(
+            SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
+        Answer refusal = beyondLimits(table, keys, bytes);
+        return refusal != null ? refusal : Quotas.refusal(table, sequence, keys, accounts, bytes);
+    }
+
+    /** The same whatever the quota is. */
+    static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
+        if (bytes > 0
+                && table.accountBook().heapBytes() + bytes
+                        > StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX) {
+            return AccountAnswers.full();
+        } else if (table.keys().isFull(keys)) {
+            return SequenceRefusals.tooManyKeys();
+        }
+        return table.memory().hasRoom(bytes + (long) keys * HeapBytes.KEY)
+                ? null
+                : Refusals.noMemory("more accounts");
+    }
+
+    /** Opens the accounts of what was drawn. */
+    static void drawn(Sequence sequence, Answer answer, @Nullable String key, AccountBook book) {
+        Accounts accounts = sequence.accounts();
+        if (accounts != null && answer instanceof Answer.Granted drawn) {
+            accounts.drawn(drawn.first(), drawn.count(), drawn.increment(), key, book);
+        }
+    }
+
+    /**
+     * Settles numbers or makes them void, all of them or none; answers how many were still open.
+     */
+    public Answer end(Command.EndNumbers command, Caller caller) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailableToDraw(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        } else if (!caller.may(SequenceCommands.DRAW, sequence.access())) {
+            return AccessRefusals.denied("sequence " + name.name());
+        }
+        Accounts accounts = sequence.accounts();
+        if (accounts == null) {
+            return Refusals.noAccounts(name);
+        }
+        String reason = command.reason();
+        long splits = 0;
+        long splitBytes = 0;
+        for (long number : command.numbers()) {
+            Accounts.Ending ending = accounts.ending(number, reason);
+            Answer refusal = refusal(ending, accounts, name, number);
+            if (refusal != null) {
+                return refusal;
+            } else if (ending == Accounts.Ending.SKIPPED) {
+                splits++;
+                splitBytes +=
+                        Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number)))
+                                + Accounts.bytesOf(1, reason);
+            }
+        }
+        AccountBook book = table.accountBook();
+        Answer noRoom =
+                reason == null ? null : noRoom(sequence, accounts, command.numbers(), reason);
+        if (noRoom == null && splits > 0) {
+            noRoom = noRoom(table, sequence, 0, 2 * splits, splitBytes);
+        }
+        if (noRoom != null) {
+            return noRoom;
+        }
+        long ended = 0;
+        for (long number : command.numbers()) {
+            // The same number may be named twice.
+            if (accounts.ending(number, reason) != Accounts.Ending.SAID_BEFORE) {
+                accounts.end(number, reason, book);
+                ended++;
+            }
+        }
+        return new Answer.Granted(sequence.id(), ended, 1, 0, null);
+    }
+
+    /**
+     * Under a budget, each open number has paid for a short reason, so that it can always be made
+     * void and then forgotten. Longer reasons may use a reserve beyond the limits.
+     */
+    private @Nullable Answer noRoom(
+            Sequence sequence, Accounts accounts, List<Long> numbers, String reason) {
+        AccountBook book = table.accountBook();
+        MemoryBudget budget = table.memory().budget();
+        if (!budget.isSet()) {
+            return book.hasRoom(Accounts.bytesOf(numbers.size(), reason))
+                    ? null
+                    : AccountAnswers.full();
+        }
+        long unpaid =
+                (long) reason.getBytes(StandardCharsets.UTF_8).length - HeapBytes.PREPAID_REASON;
+
+        if (unpaid <= 0 || fits(sequence, unpaid * numbers.size())) {
+            return null;
+        }
+        long open =
+                numbers.stream()
+                        .distinct()
+                        .filter(number -> accounts.ending(number, reason) == Accounts.Ending.ENDED)
+                        .count();
+        return open == 0 || fits(sequence, unpaid * open) ? null : AccountAnswers.reasonTooLong();
+    }
+
+    /** Whether the limits and their reserve hold so many more bytes of reasons. */
+    private boolean fits(Sequence sequence, long bytes) {
+        long more = bytes - table.memory().budget().reasonReserveBytes();
+        return Quotas.allowsReasons(table, sequence, bytes)
+                && table.memory().dataBytes() + more <= table.memory().budget().dataBytes()
+                && table.accountBook().heapBytes() + more
+                        <= StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
+    }
+
+    private static @Nullable Answer refusal(
+            Accounts.Ending ending, Accounts accounts, SequenceName name, long number) {
+        return switch (ending) {
+            case ENDED, SKIPPED, SAID_BEFORE -> null;
+            case UNKNOWN -> AccountAnswers.notDrawn(name, number);
+            case FORGOTTEN -> AccountAnswers.forgotten(name, number);
+            case CONTRADICTED -> {
+                Account account = accounts.find(number);
+                yield AccountAnswers.contradicted(
+                        name, number, account == null ? null : account.reason());
+            }
+        };
+    }
+
+    /** Forgets the accounts of all numbers up to one; answers how many there were. */
+    public Answer forget(Command.ForgetNumbers command, Caller caller) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        } else if (!caller.owns(sequence.access())) {
+            return AccessRefusals.mustOwn("sequence " + name.name());
+        }
+        Accounts accounts = sequence.accounts();
+        if (accounts == null) {
+            return Refusals.noAccounts(name);
+        }
+        long upTo = command.upTo();
+        Account open = accounts.firstOpen();
+        if (open != null && !accounts.before(upTo, open.number())) {
+            return AccountAnswers.stillOpen(name, open.number());
+        }
+        long forgotten = accounts.forget(upTo, table.accountBook());
+        return new Answer.Granted(sequence.id(), forgotten, 1, 0, null);
+    }
+
+    /** Adds accounts of a backup, or the numbers that an application has stored. */
+    public Answer add(RestoreAccounts command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        return table.change(
+                name,
+                sequence -> {
+                    if (!caller.unchecked()) {
+                        return Refusals.superusersOnly("add accounts");
+                    } else if (sequence.accounts() == null) {
+                        return Refusals.noAccounts(name);
+                    }
+                    return new AccountRestore(table, sequence, nowMillis)
+                            .add(AccountBatch.unpack(command.packed()));
+                });
+    }
+}

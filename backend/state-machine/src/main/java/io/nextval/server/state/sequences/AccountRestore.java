@@ -1,0 +1,310 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.AccountEntry.Kind;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Grid;
+import io.nextval.server.state.KeyId;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.accounts.AccountBook;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.Account;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Adds one {@link AccountBatch} to a sequence that keeps accounts. The applying thread only.
+ *
+ * <p>It first plans every change and looks for conflicts, then checks the room, and only then
+ * changes anything. The entries are in the order of the sequence and do not overlap, so the plan
+ * for one cannot depend on another. What the sequence knows already stays: an entry only fills a
+ * gap, takes a number out of a skipped range, or ends an open account. So the same batch again
+ * changes nothing. Quotas do not apply, because a backup must load whole.
+ */
+final class AccountRestore {
+    private final SequenceTable table;
+    private final Sequence sequence;
+    private final Accounts accounts;
+    private final AccountBook book;
+    private final long nowMillis;
+    private final Conflicts conflicts;
+
+    private final List<Account> planned = new ArrayList<>();
+    private final Map<KeyId, Long> newKeys = new LinkedHashMap<>();
+    private final Map<String, Long> userIds = new HashMap<>();
+    private final List<String> newUsers = new ArrayList<>();
+    private @Nullable Long forgotten;
+    private long bytes;
+
+    AccountRestore(SequenceTable table, Sequence sequence, long nowMillis) {
+        this.table = table;
+        this.sequence = sequence;
+        this.accounts = Objects.requireNonNull(sequence.accounts());
+        this.book = table.accountBook();
+        this.nowMillis = nowMillis;
+        this.conflicts = new Conflicts(sequence.name());
+    }
+
+    /** Answers how many entries changed something, or would. */
+    Answer add(AccountBatch batch) {
+        int changed = 0;
+        AccountEntry before = null;
+        for (AccountEntry entry : batch.entries()) {
+            if (!follows(entry, before)) {
+                return Refusals.rejected(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        "the account of number "
+                                + entry.number()
+                                + " is not in the order of sequence \""
+                                + sequence.name().name()
+                                + '"',
+                        "Nothing was added.",
+                        "Check the sign of its INCREMENT.");
+            }
+            int changes = planned.size() + newKeys.size();
+            plan(entry, batch.checkOnly());
+            changed += planned.size() + newKeys.size() > changes ? 1 : 0;
+            before = entry;
+        }
+        if (conflicts.any()) {
+            return conflicts.refusal();
+        }
+        Answer refusal = batch.checkOnly() ? null : apply();
+        return refusal != null ? refusal : new Answer.Created(changed);
+    }
+
+    private boolean follows(AccountEntry entry, @Nullable AccountEntry before) {
+        return (entry.step() == 0 || entry.step() < 0 == accounts.downwards())
+                && (before == null
+                        || (before.kind() != Kind.MARGIN
+                                && accounts.before(before.last(), entry.number())));
+    }
+
+    /** A check of a backup runs before the sequence is moved, so its numbers may be ahead. */
+    private void plan(AccountEntry entry, boolean checkOnly) {
+        if (entry.kind() == Kind.MARGIN) {
+            planMargin(entry);
+        } else if (!sequence.isBehind(entry.last())
+                && (entry.kind() == Kind.STORED || !checkOnly)) {
+            conflicts.add("number " + entry.last() + " has been neither issued nor skipped");
+        } else if (entry.kind() == Kind.FORGOTTEN) {
+            forgotten = entry.number();
+        } else if (entry.kind() == Kind.SKIPPED) {
+            fillGaps(restored(entry), false);
+        } else if (entry.kind() == Kind.STORED) {
+            planStored(entry.number(), entry.key());
+        } else if (!accounts.isForgotten(entry.number())) {
+            planRestored(restored(entry));
+        }
+    }
+
+    private void planMargin(AccountEntry entry) {
+        Grid grid = new Grid(entry.number(), sequence.definition().increment());
+        Long last =
+                sequence.isCalled()
+                        ? grid.upTo(sequence.lastValue())
+                        : grid.before(sequence.lastValue());
+        if (last != null && !accounts.isForgotten(entry.number())) {
+            Account.Span span = new Account.Span(last, grid.step());
+            fillGaps(
+                    Account.skipped(
+                            entry.number(), span, book.wallMillis(), book.user(), entry.reason()),
+                    true);
+        }
+    }
+
+    /** Plans the parts of a range that no account covers: all, or only one at its beginning. */
+    private void fillGaps(Account range, boolean firstOnly) {
+        Grid grid = new Grid(range.number(), Objects.requireNonNull(range.span()).step());
+        Account around = accounts.find(range.number());
+        if (around != null && firstOnly) {
+            return;
+        }
+        Long covered = around != null ? (Long) around.last() : accounts.forgotten();
+        Long from = covered == null ? (Long) range.number() : grid.after(covered);
+        Iterator<Account> inside =
+                accounts.between(
+                        Math.min(range.number(), range.last()),
+                        Math.max(range.number(), range.last()),
+                        false,
+                        false);
+        while (from != null && inside.hasNext()) {
+            Account next = inside.next();
+            if (accounts.before(from, next.number())) {
+                plan(range.part(from, Objects.requireNonNull(grid.before(next.number()))), null);
+            }
+            from = firstOnly ? null : grid.after(next.last());
+        }
+        if (from != null && !accounts.before(range.last(), from)) {
+            plan(range.part(from, range.last()), null);
+        }
+    }
+
+    private void planRestored(Account account) {
+        Account there = accounts.find(account.number(), book);
+        if (there == null || there.span() != null) {
+            planInGap(account, there);
+        } else if (!isSameDraw(there, account)) {
+            conflicts.add(
+                    "number "
+                            + account.number()
+                            + " was drawn with "
+                            + Conflicts.shown(there.key())
+                            + " here, and "
+                            + (there.key() == null && account.key() == null
+                                    ? "at another time"
+                                    : "with " + Conflicts.shown(account.key()))
+                            + " there");
+        } else if (there.open() && !account.open()) {
+            plan(there.ended(account.reason(), account.endedMillis(), account.ender()), there);
+        } else if (!there.open() && !account.open() && there.state() != account.state()) {
+            conflicts.add(
+                    "number "
+                            + account.number()
+                            + " is "
+                            + there.state().word()
+                            + " here, and "
+                            + account.state().word()
+                            + " there");
+        }
+        // Older versions could give a key two accounts; the dump's keys say which one it has.
+        String key = account.key();
+        if (key != null && numberOf(key) == null) {
+            newKeys.put(KeyId.hash(key), account.number());
+        }
+    }
+
+    /** A key may have been added later, to an account that has a time to go by. */
+    private static boolean isSameDraw(Account here, Account there) {
+        if (here.key() != null && there.key() != null) {
+            return here.key().equals(there.key());
+        }
+        boolean sameKeys = here.key() == null && there.key() == null;
+        boolean unknown = here.drawnMillis() == 0 || there.drawnMillis() == 0;
+        return unknown ? sameKeys : here.drawnMillis() == there.drawnMillis();
+    }
+
+    private void planStored(long number, String key) {
+        Long known = numberOf(key);
+        if (known != null && known != number) {
+            conflicts.add(Conflicts.shown(key) + " has number " + known + ", not " + number);
+            return;
+        } else if (known == null) {
+            newKeys.put(KeyId.hash(key), number);
+        }
+        if (accounts.isForgotten(number)) {
+            return;
+        }
+        Account there = accounts.find(number, book);
+        if (there == null || there.span() != null) {
+            planInGap(settled(Account.drawn(number, 0, 0, key)), there);
+        } else if (there.key() != null && !there.key().equals(key)) {
+            conflicts.add(
+                    "number "
+                            + number
+                            + " has "
+                            + Conflicts.shown(there.key())
+                            + ", not "
+                            + Conflicts.shown(key));
+        } else if (there.state() == Account.State.VOID) {
+            conflicts.add("number " + number + " of " + Conflicts.shown(key) + " is void");
+        } else if (there.open() || there.key() == null) {
+            plan((there.open() ? settled(there) : there).withKey(key), there);
+        }
+    }
+
+    private Account settled(Account open) {
+        return open.ended(null, book.wallMillis(), book.user());
+    }
+
+    private void planInGap(Account account, @Nullable Account range) {
+        if (range != null && !Accounts.isOf(range, account.number())) {
+            conflicts.add("number " + account.number() + " lies between two steps of the sequence");
+        } else {
+            plan(account, null);
+            bytes += range == null ? 0 : Accounts.heapBytesOf(range);
+        }
+    }
+
+    private void plan(Account account, @Nullable Account replaced) {
+        planned.add(account);
+        bytes +=
+                Accounts.heapBytesOf(account)
+                        - (replaced == null ? 0 : Accounts.heapBytesOf(replaced));
+    }
+
+    private @Nullable Long numberOf(String key) {
+        KeyId hash = KeyId.hash(key);
+        Long known = newKeys.get(hash);
+        return known != null ? known : table.keys().find(hash, sequence.keyHistory(), nowMillis);
+    }
+
+    private Account restored(AccountEntry entry) {
+        return new Account(
+                entry.number(),
+                entry.drawnMillis(),
+                user(entry.drawer()),
+                entry.key().isEmpty() ? null : entry.key(),
+                Account.State.valueOf(entry.kind().name()),
+                entry.endedMillis(),
+                user(entry.ender()),
+                entry.reason().isEmpty() ? null : entry.reason(),
+                entry.kind() == Kind.SKIPPED ? new Account.Span(entry.last(), entry.step()) : null);
+    }
+
+    private long user(String name) {
+        return name.isEmpty() ? 0 : userIds.computeIfAbsent(name, this::newUser);
+    }
+
+    private long newUser(String name) {
+        int index = accounts.restoredUsers().indexOf(name);
+        if (index < 0) {
+            index = accounts.restoredUsers().size() + newUsers.size();
+            newUsers.add(name);
+        }
+        return -1L - index;
+    }
+
+    private @Nullable Answer apply() {
+        if (planned.isEmpty()) {
+            newUsers.clear();
+        }
+        if (accounts.restoredUsers().size() + newUsers.size() > Accounts.RESTORED_USERS_MAX) {
+            return Refusals.rejected(
+                    SqlState.PROGRAM_LIMIT,
+                    "restored accounts name more than " + Accounts.RESTORED_USERS_MAX + " users",
+                    "Nothing was added.",
+                    "");
+        }
+        long more = bytes + newUsers.stream().mapToLong(HeapBytes::text).sum();
+        Answer refusal = AccountCommands.beyondLimits(table, newKeys.size(), more);
+        if (refusal != null) {
+            return refusal;
+        }
+        accounts.addRestoredUsers(newUsers, book);
+        planned.forEach(account -> accounts.put(account, book));
+        if (forgotten != null) {
+            accounts.restoreForgotten(forgotten);
+        }
+        newKeys.forEach(
+                (hash, number) ->
+                        table.keys()
+                                .put(
+                                        hash,
+                                        table.keyOwners().historyOf(sequence),
+                                        number,
+                                        nowMillis));
+        return null;
+    }
+}

@@ -1,0 +1,57 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.StringJoiner;
+
+/** Collects why keys or accounts cannot be added to a sequence, and names the first few. */
+final class Conflicts {
+    private static final int NAMED_MAX = 8;
+    private static final int KEY_CHARS_MAX = 80;
+
+    private final SequenceName sequence;
+    private final StringJoiner named = new StringJoiner("; ");
+    private int count;
+
+    Conflicts(SequenceName sequence) {
+        this.sequence = sequence;
+    }
+
+    void add(String conflict) {
+        if (count++ < NAMED_MAX) {
+            named.add(conflict);
+        }
+    }
+
+    boolean any() {
+        return count > 0;
+    }
+
+    Answer refusal() {
+        return Refusals.rejected(
+                SqlState.UNIQUE_VIOLATION,
+                "conflict in sequence \""
+                        + sequence.name()
+                        + "\": "
+                        + named
+                        + (count > NAMED_MAX ? "; and " + (count - NAMED_MAX) + " more" : ""),
+                "Nothing was added.",
+                "");
+    }
+
+    /** A key as conflicts name it. */
+    static String shown(@Nullable String key) {
+        if (key == null) {
+            return "no key";
+        }
+        boolean cut = key.codePointCount(0, key.length()) > KEY_CHARS_MAX;
+        return "key \""
+                + (cut ? key.substring(0, key.offsetByCodePoints(0, KEY_CHARS_MAX)) + "…" : key)
+                + '"';
+    }
+}

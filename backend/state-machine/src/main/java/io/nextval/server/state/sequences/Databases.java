@@ -1,0 +1,151 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.memory.HeapBytes;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * For which databases applications draw from the sequences of a group, by the sequence's name. The
+ * applying thread only, except where a method says that any thread may call it.
+ *
+ * <p>A name keeps its databases when its sequence is dropped: their applications go on drawing from
+ * the next one of that name, and say so anew only now and then. What is forgotten is always what
+ * was not seen for the longest time. Of a name that had to be forgotten as a whole, nobody can say
+ * whether it comes back, so for a while every name may have users that are not known.
+ */
+public final class Databases {
+    /** In the place of databases that drew before anybody said for which one. */
+    private static final String UNKNOWN = "";
+
+    /** A {@link Use} and its place in a list. */
+    private static final int USE_BYTES = 32;
+
+    /** A database, and when it was last said to draw, in log time. */
+    record Use(String database, long seenMillis) {}
+
+    /** By name, each list and the whole with what was seen longest ago first. */
+    private final LinkedHashMap<SequenceName, List<Use>> byName = new LinkedHashMap<>();
+
+    private int uses;
+    private long heapBytes;
+    private long forgottenUntilMillis;
+    private volatile boolean empty = true;
+
+    /**
+     * @param drawn whether the sequence has given a number to anybody
+     * @param bytesMax beyond it, older names give way so that the memory does not grow
+     */
+    void add(SequenceName name, String database, boolean drawn, long nowMillis, long bytesMax) {
+        long allowed = Math.max(heapBytes, bytesMax);
+        List<Use> known = byName.remove(name);
+        heapBytes -= known == null ? 0 : heapBytes(name, known);
+        List<Use> now = new ArrayList<>(known == null ? List.of() : known);
+        if (known == null && drawn) {
+            now.add(new Use(UNKNOWN, nowMillis));
+        }
+        now.removeIf(use -> use.database().equals(database));
+        if (now.size() == StateLimits.DATABASES_PER_SEQUENCE_MAX) {
+            now.remove(0);
+        }
+        now.add(new Use(database, nowMillis));
+        put(name, now);
+        uses -= known == null ? 0 : known.size();
+        while (uses > StateLimits.DATABASES_PER_GROUP_MAX || heapBytes > allowed) {
+            forgetOldest();
+        }
+    }
+
+    /** Puts a name at the end; its uses are in their order. */
+    void put(SequenceName name, List<Use> known) {
+        byName.put(name, Collections.unmodifiableList(known));
+        uses += known.size();
+        heapBytes += heapBytes(name, known);
+        empty = false;
+    }
+
+    private void forgetOldest() {
+        Map.Entry<SequenceName, List<Use>> oldest = byName.entrySet().iterator().next();
+        List<Use> forgotten = oldest.getValue();
+        long seen = forgotten.get(forgotten.size() - 1).seenMillis();
+        forgottenUntilMillis = Math.max(forgottenUntilMillis, end(seen));
+        uses -= forgotten.size();
+        heapBytes -= heapBytes(oldest.getKey(), forgotten);
+        byName.remove(oldest.getKey());
+    }
+
+    private static long end(long seenMillis) {
+        return BlockLeases.until(seenMillis, StateLimits.DATABASE_RETENTION_MILLIS);
+    }
+
+    /**
+     * That others than this database draw from the sequence, in words; null if nobody does.
+     *
+     * @param drawn whether the sequence has given a number to anybody
+     */
+    @Nullable String others(SequenceName name, String database, boolean drawn, long nowMillis) {
+        List<Use> known = byName.getOrDefault(name, List.of());
+        boolean unknown = drawn && (known.isEmpty() || forgottenUntilMillis > nowMillis);
+        List<String> others = new ArrayList<>();
+        for (Use use : known) {
+            boolean counts = end(use.seenMillis()) > nowMillis;
+            if (counts && use.database().equals(UNKNOWN)) {
+                unknown = true;
+            } else if (counts && !use.database().equals(database)) {
+                others.add(use.database());
+            }
+        }
+        if (others.isEmpty()) {
+            return unknown ? "it is not known which databases draw from it" : null;
+        }
+        int more = Math.max(0, others.size() - StateLimits.DATABASES_NAMED_MAX);
+        return "other databases draw from it: "
+                + String.join(", ", others.subList(more, others.size()))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    /** Any thread. */
+    public boolean isEmpty() {
+        return empty;
+    }
+
+    /** All names and their databases, in the order of a snapshot. */
+    Collection<Map.Entry<SequenceName, List<Use>>> all() {
+        return byName.entrySet();
+    }
+
+    /** What the names and their databases count in {@link HeapBytes}. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private static long heapBytes(SequenceName name, List<Use> known) {
+        long bytes = HeapBytes.NAMED_ENTRY + HeapBytes.characters(name);
+        for (Use use : known) {
+            bytes += USE_BYTES + HeapBytes.text(use.database());
+        }
+        return bytes;
+    }
+
+    int uses() {
+        return uses;
+    }
+
+    /** Until when a name may have users that were forgotten, in log time; 0 if none were. */
+    long forgottenUntilMillis() {
+        return forgottenUntilMillis;
+    }
+
+    void setForgottenUntilMillis(long until) {
+        forgottenUntilMillis = until;
+    }
+}

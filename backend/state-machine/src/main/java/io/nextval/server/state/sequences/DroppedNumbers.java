@@ -1,0 +1,165 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.sql.Identifier;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * How far the sequences of a group were that were dropped lately, by name. Whoever creates one of
+ * the same name is told, and how to go on behind the numbers that there are. The applying thread
+ * only, except where a method says that any thread may call it.
+ *
+ * <p>Nodes of the first release remember nothing, so a group begins to only when an entry of its
+ * log says so.
+ */
+public final class DroppedNumbers {
+    /**
+     * The farthest number of the sequences that had a name.
+     *
+     * @param increment that of the sequence that gave it
+     * @param droppedMillis when the last of them was dropped, in log time
+     */
+    record Reached(long lastValue, long increment, long droppedMillis) {
+
+        /** The farther one of both, dropped now; this one if they went different ways. */
+        private Reached orFarther(Reached before) {
+            boolean farther =
+                    increment > 0 ? before.lastValue > lastValue : before.lastValue < lastValue;
+            return farther && sameWay(before.increment)
+                    ? new Reached(before.lastValue, before.increment, droppedMillis)
+                    : this;
+        }
+
+        private boolean sameWay(long otherIncrement) {
+            return increment > 0 == otherIncrement > 0;
+        }
+
+        /** So many steps behind it, whichever way it went. */
+        private BigInteger behind(BigInteger distance) {
+            BigInteger last = BigInteger.valueOf(lastValue);
+            return increment > 0 ? last.add(distance) : last.subtract(distance);
+        }
+    }
+
+    /** The name whose sequence was dropped longest ago comes first. */
+    private final LinkedHashMap<SequenceName, Reached> byName = new LinkedHashMap<>();
+
+    private volatile boolean remembers;
+    private long heapBytes;
+
+    /** Begins to remember. */
+    public void remember() {
+        remembers = true;
+    }
+
+    /** Whether it has begun to remember. Any thread. */
+    public boolean remembers() {
+        return remembers;
+    }
+
+    /**
+     * @param bytesMax beyond it, older names give way so that the memory does not grow
+     */
+    void add(Sequence dropped, long nowMillis, long bytesMax) {
+        if (remembers && dropped.isCalled()) {
+            long increment = dropped.definition().increment();
+            Reached reached = new Reached(dropped.lastValue(), increment, nowMillis);
+            long allowed = Math.max(heapBytes, bytesMax);
+            Reached before = remove(dropped.name());
+            put(dropped.name(), before == null ? reached : reached.orFarther(before));
+            while (byName.size() > StateLimits.DROPPED_NUMBERS_MAX || heapBytes > allowed) {
+                remove(byName.keySet().iterator().next());
+            }
+        }
+    }
+
+    /** Adds a name as the newest; false if it was there. */
+    boolean put(SequenceName name, Reached reached) {
+        heapBytes += heapBytes(name);
+        return byName.put(name, reached) == null;
+    }
+
+    private @Nullable Reached remove(SequenceName name) {
+        Reached removed = byName.remove(name);
+        heapBytes -= removed == null ? 0 : heapBytes(name);
+        return removed;
+    }
+
+    /** What the names count in {@link HeapBytes}. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    private static long heapBytes(SequenceName name) {
+        return HeapBytes.NAMED_ENTRY + HeapBytes.characters(name);
+    }
+
+    /** Forgets what was dropped too long ago. */
+    public void forget(long nowMillis) {
+        while (!byName.isEmpty()) {
+            Map.Entry<SequenceName, Reached> oldest = byName.entrySet().iterator().next();
+            if (!isOver(oldest.getValue().droppedMillis(), nowMillis)) {
+                return;
+            }
+            remove(oldest.getKey());
+        }
+    }
+
+    static boolean isOver(long droppedMillis, long nowMillis) {
+        return BlockLeases.until(droppedMillis, StateLimits.DROPPED_NUMBERS_RETENTION_MILLIS)
+                <= nowMillis;
+    }
+
+    /** What to tell who creates this sequence; null if it cannot come to numbers that there are. */
+    @Nullable NoticeText notice(SequenceName name, SequenceDefinition created) {
+        Reached reached = byName.get(name);
+        if (reached == null || !reached.sameWay(created.increment())) {
+            return null;
+        }
+        BigInteger start = BigInteger.valueOf(created.start());
+        BigInteger step = BigInteger.valueOf(reached.increment()).abs();
+        int order = start.compareTo(reached.behind(step));
+        if (reached.increment() > 0 ? order >= 0 : order <= 0) {
+            return null;
+        }
+        // An application may use all numbers between two, so the longer step keeps them apart.
+        BigInteger next = reached.behind(step.max(BigInteger.valueOf(created.increment()).abs()));
+        boolean possible =
+                next.compareTo(BigInteger.valueOf(created.minValue())) >= 0
+                        && next.compareTo(BigInteger.valueOf(created.maxValue())) <= 0;
+        return new NoticeText(
+                SqlState.SUCCESSFUL_COMPLETION,
+                "sequence \""
+                        + name.display()
+                        + "\" begins at "
+                        + created.start()
+                        + ", but one of this name that was dropped had come to "
+                        + reached.lastValue()
+                        + (possible ? "; to go on behind it: " + restart(name, next) : ""));
+    }
+
+    private static String restart(SequenceName name, BigInteger next) {
+        return "ALTER SEQUENCE "
+                + Identifier.quoteIfNeeded(name.schema())
+                + '.'
+                + Identifier.quoteIfNeeded(name.name())
+                + " RESTART WITH "
+                + next;
+    }
+
+    /** All names, in the order of a snapshot. */
+    Map<SequenceName, Reached> byName() {
+        return byName;
+    }
+}

@@ -1,0 +1,189 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.PackedKeys;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.KeyId;
+import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.Account;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives idempotency keys their numbers. The applying thread only. */
+public final class KeyCommands {
+    private final SequenceTable table;
+    private final SequenceCommands commands;
+
+    public KeyCommands(SequenceTable table, SequenceCommands commands) {
+        this.table = table;
+        this.commands = commands;
+    }
+
+    /**
+     * The number of a key: the one that it got in this history of the sequence, or else the next.
+     */
+    public Answer numberFor(Command.NumberFor command, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailableToDraw(name);
+        if (answer != null) {
+            return answer;
+        }
+        Caller caller = Caller.of(command);
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        } else if (!caller.may(SequenceCommands.DRAW, sequence.access())) {
+            return AccessRefusals.denied("sequence " + name.name());
+        }
+        Keys keys = table.keys();
+        KeyId hash = KeyId.hash(command.key());
+        Long known = keys.find(hash, sequence.keyHistory(), nowMillis);
+        if (known != null) {
+            return known(sequence, known);
+        }
+        Answer refusal =
+                command.known()
+                        ? SequenceRefusals.tooManyKeys()
+                        : noRoom(sequence, 1, true, nowMillis);
+        if (refusal != null) {
+            return refusal;
+        }
+        Answer drawn = commands.draw(sequence, 1, true, caller, nowMillis, command.key());
+        if (drawn instanceof Answer.Rejected) {
+            return drawn;
+        }
+        long number = sequence.lastValue();
+        keys.put(hash, table.keyOwners().historyOf(sequence), number, nowMillis);
+        return new Answer.Granted(
+                sequence.id(), number, 1, sequence.definition().increment(), null);
+    }
+
+    private static Answer known(Sequence sequence, long number) {
+        Answer.Granted value = new Answer.Granted(sequence.id(), number, 1, 0, null);
+        Accounts accounts = sequence.accounts();
+        Account account = accounts == null ? null : accounts.find(number);
+        return account != null && account.state() == Account.State.VOID
+                ? new Answer.Warned(value, AccountAnswers.voidKey(sequence.name(), account))
+                : value;
+    }
+
+    private @Nullable Answer noRoom(
+            Sequence sequence, int more, boolean withinQuota, long nowMillis) {
+        if (withinQuota && Quotas.refusal(table, sequence, more, 0, 0) != null) {
+            table.keys().sweepForQuota(nowMillis);
+        }
+        if (table.keys().isFull(more)) {
+            return SequenceRefusals.tooManyKeys();
+        } else if (!table.memory().hasRoom((long) more * HeapBytes.KEY)) {
+            return Refusals.noMemory(more == 1 ? "another key" : "more keys");
+        }
+        return withinQuota ? Quotas.refusal(table, sequence, more, 0, 0) : null;
+    }
+
+    /** One key of {@link PackedKeys}. */
+    private record Added(KeyId hash, long number, long ageSeconds) {}
+
+    /**
+     * Adds the keys of a dump: all of them, or none if one has another number here. A key whose
+     * number the sequence is still to issue is left out, with a warning: it was drawn while the
+     * dump was written, beyond the margin.
+     */
+    public Answer addKeys(Command.AddKeys command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Answers.relationDoesNotExist(name); // dropped while the dump was written
+        } else if (!caller.owns(sequence.access())) {
+            return AccessRefusals.mustOwn("sequence " + name.name());
+        }
+        List<Added> added = new ArrayList<>();
+        for (ByteBuffer packed = PackedKeys.read(command.packed()); packed.hasRemaining(); ) {
+            added.add(
+                    new Added(
+                            new KeyId(packed.getLong(), packed.getLong()),
+                            packed.getLong(),
+                            Math.max(0, packed.getInt())));
+        }
+        int more = added.size();
+        if (table.stamped()) {
+            Conflicts conflicts = new Conflicts(name);
+            more = check(sequence, added, conflicts, nowMillis);
+            if (conflicts.any()) {
+                return conflicts.refusal();
+            }
+        }
+        Answer refusal = noRoom(sequence, more, !caller.unchecked(), nowMillis);
+        return refusal != null ? refusal : add(sequence, added, nowMillis);
+    }
+
+    /** Notes the conflicts, and returns how many of the keys are new. */
+    private int check(Sequence sequence, List<Added> added, Conflicts conflicts, long nowMillis) {
+        int unknown = 0;
+        Accounts accounts = sequence.accounts();
+        for (Added key : added) {
+            Long known = table.keys().find(key.hash(), sequence.keyHistory(), nowMillis);
+            if (known != null && known != key.number()) {
+                conflicts.add(
+                        "the key of number " + key.number() + " has number " + known + " here");
+            } else if (known == null) {
+                unknown++;
+                Account account = accounts == null ? null : accounts.find(key.number());
+                if (account != null
+                        && account.key() != null
+                        && !KeyId.hash(account.key()).equals(key.hash())) {
+                    conflicts.add(
+                            "number "
+                                    + key.number()
+                                    + " has "
+                                    + Conflicts.shown(account.key())
+                                    + " here, and another key there");
+                }
+            }
+        }
+        return unknown;
+    }
+
+    private Answer add(Sequence sequence, List<Added> added, long nowMillis) {
+        int history = table.keyOwners().historyOf(sequence);
+        int ahead = 0;
+        for (Added key : added) {
+            if (!sequence.isBehind(key.number())) {
+                ahead++;
+            } else if (table.keys().find(key.hash(), history, nowMillis) == null) {
+                table.keys()
+                        .put(
+                                key.hash(),
+                                history,
+                                key.number(),
+                                nowMillis - key.ageSeconds() * 1_000);
+            }
+        }
+        return ahead == 0 || !table.stamped()
+                ? Answers.DONE
+                : new Answer.Done(
+                        List.of(
+                                new NoticeText(
+                                        Answer.FORGOTTEN,
+                                        "left out "
+                                                + ahead
+                                                + " of the keys: sequence \""
+                                                + sequence.name().name()
+                                                + "\" will issue their numbers again; advance it, then import the dump")));
+    }
+}

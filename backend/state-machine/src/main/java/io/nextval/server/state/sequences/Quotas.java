@@ -1,0 +1,149 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.SetQuota;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.Quota;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
+
+/**
+ * Keeps one sequence from taking the room of all others. Stateless; the applying thread only.
+ *
+ * <p>A {@link Quota} that a superuser has set is a count. By default a sequence may grow as long as
+ * an eighth of its own size stays free: in the memory budget, and in its group's limits on keys and
+ * accounts. So the largest sequence stops first, at 8/9 of the room, and smaller ones go on.
+ */
+final class Quotas {
+    private static final int RESERVE_PART = 8;
+
+    private Quotas() {}
+
+    static Answer set(SequenceTable table, SetQuota command, Caller caller) {
+        return table.change(
+                new SequenceName(command.schema(), command.name()),
+                sequence -> {
+                    if (!caller.unchecked()) {
+                        return Refusals.superusersOnly("set the quota of a sequence");
+                    }
+                    Quota now = sequence.quota();
+                    sequence.setQuota(
+                            new Quota(
+                                    Objects.requireNonNullElse(command.keys(), now.keys()),
+                                    Objects.requireNonNullElse(
+                                            command.accounts(), now.accounts())));
+                    return Answers.DONE;
+                });
+    }
+
+    /** Why the sequence may not have so many more keys, and accounts of so many bytes; or null. */
+    static @Nullable Answer refusal(
+            SequenceTable table, Sequence sequence, long keys, long accounts, long accountBytes) {
+        if (!table.stamped()) {
+            return null;
+        }
+        Quota quota = sequence.quota();
+        if (keys > 0
+                && quota.keys() != Quota.DEFAULT
+                && sequence.keyCount() + keys > quota.keys()) {
+            return exceeded(sequence, quota.keys(), "KEYS", "idempotency keys");
+        } else if (accounts > 0
+                && quota.accounts() != Quota.DEFAULT
+                && sequence.accountCount() + accounts > quota.accounts()) {
+            return exceeded(sequence, quota.accounts(), "ACCOUNTS", "accounts");
+        }
+        boolean ofKeys = keys > 0 && quota.keys() == Quota.DEFAULT;
+        boolean ofAccounts = accounts > 0 && quota.accounts() == Quota.DEFAULT;
+        long freeKeys = StateLimits.KEYS_PER_GROUP_MAX - (long) table.keys().table().size();
+        boolean fits =
+                (!ofKeys || leavesReserve(sequence.keyCount(), keys, freeKeys))
+                        && (!ofAccounts
+                                || leavesReserve(
+                                        accountBytes(sequence),
+                                        accountBytes,
+                                        freeAccountBytes(table)))
+                        && (!(ofKeys || ofAccounts)
+                                || leavesReserve(
+                                        bytes(sequence),
+                                        keys * HeapBytes.KEY + accountBytes,
+                                        table.memory().freeBytes()));
+        return fits ? null : reserved(sequence);
+    }
+
+    /**
+     * Long reasons may take half of the reserve, so that a full sequence can still void numbers.
+     */
+    static boolean allowsReasons(SequenceTable table, Sequence sequence, long bytes) {
+        return !table.stamped()
+                || sequence.quota().accounts() != Quota.DEFAULT
+                || !table.memory().budget().isSet()
+                || (leavesReserve(
+                                accountBytes(sequence) / 2,
+                                bytes,
+                                freeAccountBytes(table)
+                                        + table.memory().budget().reasonReserveBytes())
+                        && leavesReserve(
+                                bytes(sequence) / 2,
+                                bytes,
+                                table.memory().freeBytes()
+                                        + table.memory().budget().reasonReserveBytes()));
+    }
+
+    private static boolean leavesReserve(long own, long more, long free) {
+        return free - more >= (own + more) / RESERVE_PART;
+    }
+
+    private static long freeAccountBytes(SequenceTable table) {
+        return StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX - table.accountBook().heapBytes();
+    }
+
+    private static long accountBytes(Sequence sequence) {
+        Accounts accounts = sequence.accounts();
+        return accounts == null ? 0 : accounts.heapBytes();
+    }
+
+    /** What the keys and accounts of a sequence count toward the memory budget. */
+    static long bytes(Sequence sequence) {
+        return (long) sequence.keyCount() * HeapBytes.KEY + accountBytes(sequence);
+    }
+
+    private static Answer exceeded(Sequence sequence, long quota, String keyword, String what) {
+        return Refusals.rejected(
+                SqlState.PROGRAM_LIMIT,
+                "sequence \""
+                        + sequence.name().name()
+                        + "\" would exceed its quota of "
+                        + quota
+                        + " "
+                        + what,
+                "Nothing was changed. Known keys still get their numbers.",
+                "A superuser can raise it: ALTER SEQUENCE "
+                        + sequence.name().display()
+                        + " QUOTA "
+                        + keyword
+                        + " n.");
+    }
+
+    private static Answer reserved(Sequence sequence) {
+        return Refusals.rejected(
+                SqlState.PROGRAM_LIMIT,
+                "sequence \""
+                        + sequence.name().name()
+                        + "\" would exceed its default quota: the remaining memory is reserved for smaller sequences",
+                "Nothing was changed. It holds "
+                        + sequence.keyCount()
+                        + " idempotency keys and "
+                        + sequence.accountCount()
+                        + " accounts; known keys still get their numbers.",
+                "Ask an operator for more memory or for a quota of its own (ALTER SEQUENCE … QUOTA). nextval.sequence_usage shows what each sequence holds.");
+    }
+}

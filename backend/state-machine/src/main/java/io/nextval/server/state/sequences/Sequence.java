@@ -1,0 +1,470 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Grid;
+import io.nextval.server.state.Quota;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.access.Access;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceUsage;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.Wrap;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One sequence and its place in it, by PostgreSQL's rules: {@code lastValue} is the next value
+ * while {@code isCalled} is false, and the last one handed out from then on. The applying thread
+ * only.
+ *
+ * <p>A grant of any length takes the same time. Why the arithmetic is exact at the ends of 64 bits:
+ *
+ * <ul>
+ *   <li>{@code lastValue} is within min…max, so its distance to either is below 2^64 and the
+ *       wrapping subtraction gives it as an unsigned number.
+ *   <li>The number of steps that fit into that distance is the unsigned quotient by the increment's
+ *       magnitude (2^63 for {@code Long.MIN_VALUE}, whose negation is itself, unsigned).
+ *   <li>Runs are counted as values <em>after the first</em>. A run of all 2^64 values is 2^64 − 1
+ *       after the first, which still fits; the number of values would not.
+ *   <li>{@code first + i × increment} is computed modulo 2^64, and is right because the true value
+ *       is within min…max whenever {@code i} is within the run.
+ * </ul>
+ */
+public final class Sequence implements Cloneable {
+    private final long id;
+    private final SequenceName name;
+    private final SequenceDefinition definition;
+    private final long increment;
+    private final long magnitude;
+
+    /** The bound at which a run ends. */
+    private final long limit;
+
+    /** Where a cycle starts again: the other end, which need not be the start. */
+    private final long restart;
+
+    private long lastValue;
+    private boolean isCalled;
+
+    /** How often its definition or place was changed from outside. */
+    private long epoch;
+
+    private @Nullable String comment;
+
+    private Access access;
+
+    /** Until when drivers may hand out what they reserved, in log time; 0 if never. */
+    private long blockUntilMillis;
+
+    /** Whether a task that is under way may drop this sequence. */
+    private boolean locked;
+
+    /** The number of the history that its keys belong to; 0 while it has none. */
+    private int keyHistory;
+
+    /** How many entries of the table of keys belong to that history. Not in snapshots. */
+    private int keyCount;
+
+    private Quota quota = Quota.DEFAULTS;
+
+    /** Null before the first draw that was counted. */
+    private @Nullable RecentDraws draws;
+
+    /** Null unless its definition says that it keeps them. */
+    private @Nullable Accounts accounts;
+
+    /** That of the table when it got this object, see {@link SequenceTable#find(long)}. */
+    private int stamp;
+
+    /** A sequence of which nothing was reserved. */
+    Sequence(
+            long id,
+            SequenceName name,
+            SequenceDefinition definition,
+            long lastValue,
+            boolean isCalled,
+            long epoch,
+            @Nullable String comment,
+            Access access) {
+        this.id = id;
+        this.name = name;
+        this.definition = definition;
+        this.lastValue = lastValue;
+        this.isCalled = isCalled;
+        this.epoch = epoch;
+        this.comment = comment;
+        this.access = access;
+        increment = definition.increment();
+        magnitude = increment < 0 ? -increment : increment;
+        limit = increment < 0 ? definition.minValue() : definition.maxValue();
+        restart = increment < 0 ? definition.maxValue() : definition.minValue();
+        accounts = definition.accounts() ? new Accounts(increment < 0) : null;
+    }
+
+    public long id() {
+        return id;
+    }
+
+    SequenceName name() {
+        return name;
+    }
+
+    public SequenceDefinition definition() {
+        return definition;
+    }
+
+    long lastValue() {
+        return lastValue;
+    }
+
+    boolean isCalled() {
+        return isCalled;
+    }
+
+    public long epoch() {
+        return epoch;
+    }
+
+    @Nullable String comment() {
+        return comment;
+    }
+
+    void setComment(@Nullable String text) {
+        comment = text;
+    }
+
+    boolean locked() {
+        return locked;
+    }
+
+    void setLocked(boolean lock) {
+        locked = lock;
+    }
+
+    Access access() {
+        return access;
+    }
+
+    void setAccess(Access to) {
+        access = to;
+    }
+
+    long blockUntilMillis() {
+        return blockUntilMillis;
+    }
+
+    void setBlockUntilMillis(long until) {
+        blockUntilMillis = until;
+    }
+
+    /** See {@link io.nextval.server.state.keys.Keys}. */
+    public int keyHistory() {
+        return keyHistory;
+    }
+
+    void setKeyHistory(int history) {
+        keyHistory = history;
+        keyCount = 0;
+    }
+
+    int keyCount() {
+        return keyCount;
+    }
+
+    void countKeys(int more) {
+        keyCount += more;
+    }
+
+    long accountCount() {
+        return accounts == null ? 0 : accounts.count();
+    }
+
+    Quota quota() {
+        return quota;
+    }
+
+    void setQuota(Quota to) {
+        quota = to;
+    }
+
+    int stamp() {
+        return stamp;
+    }
+
+    void setStamp(int now) {
+        stamp = now;
+    }
+
+    /** The same sequence once more, which does not change with this one. */
+    @Override
+    protected Sequence clone() {
+        try {
+            Sequence copy = (Sequence) super.clone();
+            copy.draws = draws == null ? null : draws.copy();
+            copy.accounts = accounts == null ? null : accounts.copy();
+            return copy;
+        } catch (CloneNotSupportedException e) {
+            throw new BrokenStateException("a sequence can not be copied: " + e);
+        }
+    }
+
+    /** For how long, from now on, drivers may hand out what they reserved. */
+    long heldFor(long nowMillis) {
+        return Math.max(0, blockUntilMillis - nowMillis);
+    }
+
+    /** The same sequence with another definition and place. */
+    Sequence altered(Alteration to) {
+        Sequence altered =
+                new Sequence(
+                        id,
+                        name,
+                        to.definition(),
+                        to.lastValue(),
+                        to.isCalled(),
+                        epoch + 1,
+                        comment,
+                        access);
+        altered.blockUntilMillis = blockUntilMillis;
+        altered.draws = draws;
+        if (altered.accounts != null && accounts != null && accounts.last() != null) {
+            altered.accounts = accounts;
+        }
+        altered.keyHistory = keyHistory;
+        altered.keyCount = keyCount;
+        altered.quota = quota;
+        return altered;
+    }
+
+    /** Whether drivers may reserve values of this sequence. */
+    boolean cached() {
+        return definition.cache() > 1 && !definition.ordered();
+    }
+
+    /** Whether the sequence has passed a number, so that it does not give it again by itself. */
+    boolean isBehind(long number) {
+        if (definition.cycle() || number == lastValue) {
+            return definition.cycle() || isCalled;
+        }
+        return increment < 0 ? number > lastValue : number < lastValue;
+    }
+
+    /** The numbers that are still to come in this run; null if there are none. */
+    @Nullable Grid ahead() {
+        return !isCalled
+                ? new Grid(lastValue, increment)
+                : stepsFrom(lastValue) == 0 ? null : new Grid(lastValue + increment, increment);
+    }
+
+    /** Why the sequence cannot be put at this value; null if it can. */
+    @Nullable Answer refusalToSet(long value, boolean called) {
+        if (value < definition.minValue() || value > definition.maxValue()) {
+            return SequenceRefusals.outOfBounds("setval", name.name(), value, definition);
+        }
+        if (accounts != null && !accounts.goOn(value, called)) {
+            return AccountAnswers.wouldGoBack(name, accounts.last());
+        }
+        return null;
+    }
+
+    /** Puts the sequence at a value that {@link #refusalToSet} allows. */
+    Answer.Granted set(long value, boolean called) {
+        lastValue = value;
+        isCalled = called;
+        epoch++;
+        return new Answer.Granted(id, value, 1, 0, null);
+    }
+
+    /** What became of its numbers; null if it keeps no accounts. */
+    public @Nullable Accounts accounts() {
+        return accounts;
+    }
+
+    void setAccounts(Accounts known) {
+        accounts = known;
+    }
+
+    @Nullable RecentDraws draws() {
+        return draws;
+    }
+
+    void setDraws(@Nullable RecentDraws counted) {
+        draws = counted;
+    }
+
+    /**
+     * Whether this is the last quarter of a run that is not followed by another: a quick look, on
+     * each draw, at whether {@link NumbersLeft#markPassed} may say anything.
+     */
+    boolean nearsEnd() {
+        long left = increment < 0 ? lastValue - limit : limit - lastValue;
+        long all = increment < 0 ? restart - limit : limit - restart;
+        return Long.compareUnsigned(left, all >>> 2) <= 0 && !definition.cycle();
+    }
+
+    /** The sequence as it stands, with what was drawn up to this log time. */
+    public SequenceInfo info(long nowMillis) {
+        return new SequenceInfo(
+                id,
+                name.schema(),
+                name.name(),
+                definition,
+                lastValue,
+                isCalled,
+                epoch,
+                comment,
+                access.owner(),
+                access.grants(),
+                draws == null ? 0 : draws.inLastHour(nowMillis),
+                draws == null ? 0 : draws.inLastDay(nowMillis),
+                sequenceUsage());
+    }
+
+    private SequenceUsage sequenceUsage() {
+        return keyCount == 0 && accounts == null && quota.equals(Quota.DEFAULTS)
+                ? SequenceUsage.NONE
+                : new SequenceUsage(
+                        keyCount,
+                        accountCount(),
+                        accounts == null ? null : accounts.forgotten(),
+                        quota);
+    }
+
+    /**
+     * Sets values aside for a driver: what is left of the run, at most {@code count}. Nothing if
+     * the sequence is served strictly: nobody may be waiting, and a number that nobody gets would
+     * be missing.
+     *
+     * @param hour as for {@link #draw}
+     */
+    Answer reserve(long count, long validMillis, long nowMillis, int hour) {
+        if (count < 1) {
+            return SequenceRefusals.badCount(count);
+        } else if (!cached()) {
+            return new Answer.Reserved(id, 0, 0, increment, 0, 1);
+        }
+        Answer answer = nextRun(count);
+        if (!(answer instanceof Answer.Granted granted)) {
+            return answer;
+        }
+        count(granted, hour);
+        blockUntilMillis =
+                Math.max(blockUntilMillis, BlockLeases.endOfBlock(nowMillis, validMillis));
+        return reserved(granted, validMillis);
+    }
+
+    /**
+     * Hands out values like {@link #next}, and with them the hint that values may be reserved if
+     * that is so. What goes over the end of a cycle, or was asked for as a whole, is told without.
+     *
+     * @param hour of log time, see {@link RecentDraws}; -1 if draws are not counted
+     */
+    Answer draw(long count, boolean atomic, int hour) {
+        Answer answer = next(count, atomic);
+        if (!(answer instanceof Answer.Granted granted)) {
+            return answer;
+        }
+        count(granted, hour);
+        return cached() && (count == 1 || !atomic) && granted.wrap() == null
+                ? reserved(granted, 0)
+                : answer;
+    }
+
+    private void count(Answer.Granted drawn, int hour) {
+        if (hour >= 0) {
+            if (draws == null) {
+                draws = new RecentDraws(hour);
+            }
+            draws.add(drawn.count(), hour);
+        }
+    }
+
+    private Answer reserved(Answer.Granted values, long validMillis) {
+        return new Answer.Reserved(
+                id, values.first(), values.count(), increment, validMillis, definition.cache());
+    }
+
+    /**
+     * Hands out {@code count} values, or what is left unless {@code atomic}; a sequence that cycles
+     * always has enough.
+     */
+    Answer next(long count, boolean atomic) {
+        if (count < 1) {
+            return SequenceRefusals.badCount(count);
+        }
+        long first;
+        long after; // how many more fit into the same run behind the first, unsigned
+        if (!isCalled) {
+            first = lastValue;
+            after = stepsFrom(lastValue);
+        } else {
+            long steps = stepsFrom(lastValue);
+            if (steps != 0) {
+                first = lastValue + increment;
+                after = steps - 1;
+            } else if (definition.cycle()) {
+                first = restart;
+                after = stepsFrom(restart);
+            } else {
+                return exhausted();
+            }
+        }
+        if (Long.compareUnsigned(count - 1, after) <= 0) {
+            return grant(first, count);
+        }
+        if (definition.cycle()) {
+            return wrappingGrant(first, after + 1, count);
+        }
+        return atomic ? exhausted() : grant(first, after + 1);
+    }
+
+    /** Hands out {@code count} values, or those that are left before the run ends. */
+    private Answer nextRun(long count) {
+        long after; // how many more fit into the same run behind the first, unsigned
+        if (!isCalled) {
+            after = stepsFrom(lastValue);
+        } else {
+            long steps = stepsFrom(lastValue);
+            after = steps != 0 ? steps - 1 : definition.cycle() ? stepsFrom(restart) : 0;
+        }
+        return next(Long.compareUnsigned(count - 1, after) <= 0 ? count : after + 1, false);
+    }
+
+    private Answer grant(long first, long count) {
+        lastValue = first + (count - 1) * increment;
+        isCalled = true;
+        return new Answer.Granted(id, first, count, increment, null);
+    }
+
+    /**
+     * A grant that goes over the end at least once; {@code firstRun} is below {@code count} here. A
+     * cycle of more than 2^63 − 1 values is said to have that many: no grant is long enough to
+     * reach the end of it, so the two cannot be told apart.
+     */
+    private Answer wrappingGrant(long first, long firstRun, long count) {
+        long cycleSteps = stepsFrom(restart);
+        long cycleLength =
+                Long.compareUnsigned(cycleSteps, Long.MAX_VALUE) < 0
+                        ? cycleSteps + 1
+                        : Long.MAX_VALUE;
+        long lastInCycle = (count - 1 - firstRun) % cycleLength;
+        lastValue = restart + lastInCycle * increment;
+        isCalled = true;
+        Wrap wrap = new Wrap(firstRun, restart, cycleLength);
+        return new Answer.Granted(id, first, count, increment, wrap);
+    }
+
+    /** How many steps fit between the value and the end of its run, unsigned. */
+    private long stepsFrom(long value) {
+        long distance = increment < 0 ? value - limit : limit - value;
+        return magnitude == 1 ? distance : Long.divideUnsigned(distance, magnitude);
+    }
+
+    private Answer exhausted() {
+        return SequenceRefusals.exhausted(name.name(), increment > 0, limit);
+    }
+}

@@ -1,0 +1,472 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.Advance;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetQuota;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.Grid;
+import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.access.Access;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.accounts.AccountBook;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.SequenceUsage;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What the clients of a sequencer group ask of its sequences, by PostgreSQL's rules and with its
+ * order of checks: is it here, is it there, may they. The applying thread only.
+ *
+ * <p>What changes a sequence under its drivers' hands, ALTER, SETVAL, DROP, REVOKE and another
+ * owner, is answered when nothing is left that they reserved before, see {@link Answer.Held}; and
+ * so is whoever finds that it was done already, or creates a sequence in the place of another.
+ */
+public final class SequenceCommands {
+    static final int DRAW = Privileges.USAGE | Privileges.UPDATE;
+
+    private final SequenceTable table;
+    private final Locks locks;
+
+    public SequenceCommands(SequenceTable table, Locks locks) {
+        this.table = table;
+        this.locks = locks;
+    }
+
+    public Answer next(Command.Next command, Caller caller, long nowMillis) {
+        long id = command.sequenceId();
+        if (!table.owns(Slots.ofId(id))) {
+            return Answers.MOVED;
+        }
+        Sequence sequence = table.find(id);
+        if (sequence == null) {
+            return SequenceRefusals.unknownId(id);
+        }
+        return sequence.locked()
+                ? Answers.BUSY
+                : draw(sequence, command.count(), command.atomic(), caller, nowMillis, null);
+    }
+
+    public Answer nextByName(Command.NextByName command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailableToDraw(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        return sequence == null
+                ? Refusals.unknownRelation(name)
+                : draw(sequence, command.count(), command.atomic(), caller, nowMillis, null);
+    }
+
+    /**
+     * @param key what the account of the number says that it was drawn for; null for nothing
+     */
+    Answer draw(
+            Sequence sequence,
+            long count,
+            boolean atomic,
+            Caller caller,
+            long nowMillis,
+            @Nullable String key) {
+        if (!caller.may(DRAW, sequence.access())) {
+            return AccessRefusals.denied(shown(sequence));
+        }
+        AccountBook book = table.accountBook();
+        Answer refusal = AccountCommands.refusal(sequence, count, key, table);
+        if (refusal != null) {
+            return refusal;
+        }
+        long before = sequence.lastValue();
+        Answer answer = sequence.draw(count, atomic, table.hour());
+        AccountCommands.drawn(sequence, answer, key, book);
+        if (sequence.nearsEnd()) {
+            moved(sequence, before, nowMillis);
+        }
+        return answer;
+    }
+
+    private void moved(Sequence sequence, long lastValueBefore, long nowMillis) {
+        int markBefore = NumbersLeft.markPassed(sequence.definition(), lastValueBefore);
+        table.exhaustionMarks().moved(sequence, markBefore, nowMillis);
+    }
+
+    public Answer reserve(Command.Reserve command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailableToReserve(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        } else if (!caller.may(DRAW, sequence.access())) {
+            return AccessRefusals.denied(shown(sequence));
+        }
+        long before = sequence.lastValue();
+        Answer reserved =
+                sequence.reserve(command.count(), command.validMillis(), nowMillis, table.hour());
+        if (sequence.nearsEnd()) {
+            moved(sequence, before, nowMillis);
+        }
+        return reserved;
+    }
+
+    /** Held back if drivers may have reserved values of the sequence that had the name before. */
+    public Answer create(Command.CreateSequence command, Caller caller, long nowMillis) {
+        int slot = Slots.of(command.schema(), command.name());
+        if (!table.owns(slot)) {
+            return Answers.MOVED;
+        }
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        if (locks.covers(name) || locks.dropped().contains(command.schemaId())) {
+            return Answers.BUSY; // a node that has not heard of the drop yet tries again
+        }
+        long blockUntil = table.droppedBlocks().untilMillis(name);
+        if (table.find(name) != null) {
+            return BlockLeases.hold(
+                    blockUntil,
+                    nowMillis,
+                    command.ifNotExists()
+                            ? Answers.alreadyExists(name)
+                            : SequenceRefusals.exists(name));
+        }
+        SequenceDefinition definition = command.definition();
+        String problem = DefinitionCheck.problemOf(definition);
+        if (problem != null) {
+            return SequenceRefusals.badDefinition(problem);
+        }
+        if (table.size() >= StateLimits.SEQUENCES_PER_GROUP_MAX) {
+            return SequenceRefusals.tooManySequences(table.group());
+        }
+        if (!table.memory().hasRoom(HeapBytes.sequence(name, definition.accounts()))) {
+            return Refusals.noMemory("another sequence");
+        }
+        long id = table.nextId(slot);
+        if (id < 0) {
+            return SequenceRefusals.slotUsedUp(slot);
+        }
+        new Creations(table, caller.id(), nowMillis).make(id, name, definition);
+        List<NoticeText> notices = new ArrayList<>();
+        if (definition.ordered() && definition.cache() > 1) {
+            notices.add(Answers.servedStrictly(name, definition.cache()));
+        }
+        NoticeText dropped = table.droppedNumbers().notice(name, definition);
+        if (dropped != null) {
+            notices.add(dropped);
+        }
+        return BlockLeases.hold(
+                blockUntil, nowMillis, notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
+    }
+
+    public Answer drop(Command.DropSequence command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return BlockLeases.hold(
+                    table.droppedBlocks().untilMillis(name),
+                    nowMillis,
+                    command.ifExists()
+                            ? Answers.doesNotExist(name)
+                            : Refusals.unknownSequence(name));
+        } else if (!caller.owns(sequence.access())) {
+            return AccessRefusals.mustOwn(shown(sequence));
+        }
+        NoticeText loss = loss(sequence, sequence.keyCount(), sequence.accountCount());
+        table.remove(sequence, nowMillis);
+        return BlockLeases.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                loss == null ? Answers.DONE : new Answer.Done(List.of(loss)));
+    }
+
+    private @Nullable NoticeText loss(Sequence sequence, long keys, long accounts) {
+        return table.stamped()
+                ? SequenceUsage.loss("sequence \"" + sequence.name().name() + '"', keys, accounts)
+                : null;
+    }
+
+    public Answer alter(Command.AlterSequence command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return command.ifExists()
+                    ? BlockLeases.hold(
+                            table.droppedBlocks().untilMillis(name),
+                            nowMillis,
+                            Answers.relationDoesNotExist(name))
+                    : Refusals.unknownRelation(name);
+        } else if (!caller.owns(sequence.access())) {
+            return AccessRefusals.mustOwn(shown(sequence));
+        }
+        Alteration to = Alteration.of(sequence, command);
+        if (to.problem() != null) {
+            return SequenceRefusals.badDefinition(to.problem());
+        }
+        Accounts accounts = sequence.accounts();
+        if (accounts != null && to.definition().accounts() && !to.goesOn(accounts)) {
+            return AccountAnswers.wouldGoBack(name, accounts.last());
+        }
+        if (accounts == null
+                && to.definition().accounts()
+                && !table.memory().hasRoom(HeapBytes.ACCOUNT_LIST)) {
+            return Refusals.noMemory("more accounts");
+        }
+        Answer noRoom =
+                command.restart() && to.definition().accounts()
+                        ? Skips.recordIfBegun(table, sequence, to.lastValue(), false, "RESTART")
+                        : null;
+        if (noRoom != null) {
+            return noRoom;
+        }
+        List<NoticeText> notices = new ArrayList<>();
+        NoticeText loss = apply(sequence, to, command.restart(), nowMillis);
+        if (loss != null) {
+            notices.add(loss);
+        }
+        SequenceDefinition definition = to.definition();
+        boolean said = command.options().ordered() != null || command.options().cache() != null;
+        if (said && definition.ordered() && definition.cache() > 1) {
+            notices.add(Answers.servedStrictly(name, definition.cache()));
+        }
+        return BlockLeases.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
+    }
+
+    /** Alters the sequence, and returns the warning about what that has forgotten, if anything. */
+    private @Nullable NoticeText apply(
+            Sequence sequence, Alteration to, boolean restart, long nowMillis) {
+        int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
+        Sequence altered = sequence.altered(to);
+        long accounts = sequence.accountCount() - altered.accountCount();
+        boolean endsKeys = restart && !keepsKeys(altered);
+        boolean expiresKeys =
+                !endsKeys
+                        && sequence.keyCount() > 0
+                        && (accounts > 0
+                                || to.definition().keepKeysSeconds()
+                                        < sequence.definition().keepKeysSeconds());
+        long keys =
+                endsKeys
+                        ? sequence.keyCount()
+                        : expiresKeys
+                                ? table.keys().countKept(sequence.keyHistory(), nowMillis)
+                                : 0;
+        if (endsKeys) {
+            table.keyOwners().end(altered);
+        }
+        table.replace(sequence, altered);
+        if (sequence.accounts() != altered.accounts()) {
+            table.close(sequence.accounts());
+        }
+        table.exhaustionMarks().moved(altered, markBefore, nowMillis);
+        keys -= expiresKeys ? table.keys().countKept(altered.keyHistory(), nowMillis) : 0;
+        return loss(sequence, Math.max(0, keys), accounts);
+    }
+
+    /** A sequence that has an account only goes forward, so no kept number comes again. */
+    private boolean keepsKeys(Sequence sequence) {
+        Accounts accounts = sequence.accounts();
+        return table.stamped() && accounts != null && accounts.last() != null;
+    }
+
+    public Answer setValue(Command.SetValue command, Caller caller, long nowMillis) {
+        return table.change(
+                new SequenceName(command.schema(), command.name()),
+                sequence ->
+                        caller.may(Privileges.UPDATE, sequence.access())
+                                ? set(sequence, command.value(), command.called(), nowMillis)
+                                : AccessRefusals.denied(shown(sequence)));
+    }
+
+    private Answer set(Sequence sequence, long value, boolean called, long nowMillis) {
+        Answer refusal = sequence.refusalToSet(value, called);
+        if (refusal == null) {
+            refusal = Skips.recordIfBegun(table, sequence, value, called, "setval");
+        }
+        if (refusal != null) {
+            return refusal;
+        }
+        long before = sequence.lastValue();
+        Answer.Granted set = sequence.set(value, called);
+        NoticeText loss = null;
+        if (!keepsKeys(sequence)) {
+            loss = loss(sequence, sequence.keyCount(), 0);
+            table.keyOwners().end(sequence);
+        }
+        moved(sequence, before, nowMillis);
+        return BlockLeases.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                loss == null ? set : new Answer.Warned(set, loss));
+    }
+
+    /** Answers with the last value afterwards, or with none if nothing was drawn or skipped yet. */
+    public Answer advance(Advance command, Caller caller, long nowMillis) {
+        return table.change(
+                new SequenceName(command.schema(), command.name()),
+                sequence ->
+                        caller.may(Privileges.UPDATE, sequence.access())
+                                ? advance(sequence, command.value(), command.reason(), nowMillis)
+                                : AccessRefusals.denied(shown(sequence)));
+    }
+
+    private Answer advance(Sequence sequence, long value, String reason, long nowMillis) {
+        SequenceDefinition definition = sequence.definition();
+        if (definition.increment() > 0
+                ? value > definition.maxValue()
+                : value < definition.minValue()) {
+            return SequenceRefusals.outOfBounds(
+                    "advance", sequence.name().name(), value, definition);
+        }
+        Grid ahead = sequence.ahead();
+        Long last = ahead == null ? null : ahead.upTo(value);
+        if (last != null) {
+            Answer refusal = Skips.record(table, sequence, last, true, reason);
+            if (refusal != null) {
+                return refusal;
+            }
+            long before = sequence.lastValue();
+            sequence.set(last, true);
+            moved(sequence, before, nowMillis);
+        }
+        // Held even if it did not move: a driver's block may have values before this one.
+        return BlockLeases.hold(
+                sequence.blockUntilMillis(),
+                nowMillis,
+                sequence.isCalled()
+                        ? new Answer.Granted(sequence.id(), sequence.lastValue(), 1, 0, null)
+                        : Answers.DONE);
+    }
+
+    /** Moves a sequence for a recovery, which keeps its keys and needs no room. */
+    public Answer moveOn(Sequence sequence, long value, boolean called, String reason) {
+        Answer refusal = sequence.refusalToSet(value, called);
+        if (refusal != null) {
+            return refusal;
+        }
+        table.accountBook().askedBy(0);
+        Account range = Skips.range(table, sequence, value, called, reason);
+        if (range != null) {
+            Objects.requireNonNull(sequence.accounts()).put(range, table.accountBook());
+        }
+        return sequence.set(value, called);
+    }
+
+    public Answer setQuota(SetQuota command, Caller caller) {
+        return Quotas.set(table, command, caller);
+    }
+
+    public Answer comment(Command.CommentSequence command, Caller caller) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        } else if (!caller.owns(sequence.access())) {
+            return AccessRefusals.mustOwn(shown(sequence));
+        }
+        String text = "".equals(command.comment()) ? null : command.comment();
+        if (!table.memory().hasRoom(HeapBytes.text(text) - HeapBytes.text(sequence.comment()))) {
+            return Refusals.noMemory("a longer comment");
+        }
+        return table.comment(sequence, text)
+                ? Answers.DONE
+                : SequenceRefusals.tooManyComments(table.group());
+    }
+
+    /** A REVOKE is held; a GRANT takes nothing from anybody. */
+    public Answer grant(Command.GrantOnSequence command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        }
+        Access access = sequence.access();
+        if (!caller.owns(access)) {
+            return access.allows(caller.id(), Privileges.ON_SEQUENCE)
+                    ? AccessRefusals.nothingToGrant(name.name(), command.revoke())
+                    : AccessRefusals.denied(shown(sequence));
+        }
+        Access changed =
+                access.changed(
+                        command.revoke(),
+                        command.privileges(),
+                        command.userIds(),
+                        Privileges.ON_SEQUENCE);
+        if (changed == null) {
+            return AccessRefusals.tooManyGrants(shown(sequence));
+        }
+        long more = (long) changed.grants().size() - access.grants().size();
+        if (!command.revoke() && !table.memory().hasRoom(more * HeapBytes.GRANT)) {
+            return Refusals.noMemory("more grants");
+        } else if (!table.access(sequence, changed)) {
+            return AccessRefusals.tooManyGrantsInGroup(table.group());
+        }
+        return command.revoke()
+                ? BlockLeases.hold(sequence.blockUntilMillis(), nowMillis, Answers.DONE)
+                : Answers.DONE;
+    }
+
+    public Answer setOwner(Command.SetSequenceOwner command, Caller caller, long nowMillis) {
+        SequenceName name = new SequenceName(command.schema(), command.name());
+        Answer answer = table.unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = table.find(name);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        }
+        Access access = sequence.access();
+        if (!caller.owns(access)) {
+            return AccessRefusals.mustOwn(shown(sequence));
+        } else if (access.owner() != command.userId()) {
+            if (!caller.unchecked()) {
+                return AccessRefusals.canNotGive(name.name());
+            }
+            Access given = access.givenTo(command.userId(), Privileges.ON_SEQUENCE);
+            if (!table.access(sequence, given)) {
+                return AccessRefusals.tooManyGrantsInGroup(table.group());
+            }
+        }
+        return BlockLeases.hold(sequence.blockUntilMillis(), nowMillis, Answers.DONE);
+    }
+
+    private static String shown(Sequence sequence) {
+        return "sequence " + sequence.name().name();
+    }
+}

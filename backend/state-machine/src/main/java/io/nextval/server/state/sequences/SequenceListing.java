@@ -1,0 +1,81 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.EditDistance;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** What readers ask of a group's sequences as a whole. Stateless; the applying thread only. */
+public final class SequenceListing {
+    private static final int EDITS_MAX = 2;
+
+    /** Shorter names are near to too many, and those below the second limit by one edit only. */
+    private static final int CHARS_MIN = 3;
+
+    private static final int CHARS_OF_TWO_EDITS = 5;
+
+    private static final int LETTERS = 26;
+
+    private SequenceListing() {}
+
+    /** All sequences, in no order: who wants one sorts them on his own thread. */
+    public static List<SequenceInfo> infos(SequenceTable table, long nowMillis) {
+        List<SequenceInfo> infos = new ArrayList<>(table.size());
+        for (Sequence sequence : table.look()) {
+            infos.add(sequence.info(nowMillis));
+        }
+        return infos;
+    }
+
+    /** See {@link GroupState#nearestName}; of names that are equally near, the first. */
+    public static @Nullable String nearestName(SequenceTable table, String schema, String name) {
+        String nearest = inOtherCase(table, schema, name);
+        if (nearest != null
+                || table.size() > StateLimits.NEAREST_NAMES_MAX
+                || name.length() < CHARS_MIN) {
+            return nearest;
+        }
+        int least = (name.length() < CHARS_OF_TWO_EDITS ? 1 : EDITS_MAX) + 1;
+        for (Sequence sequence : table.look()) {
+            if (!sequence.name().schema().equals(schema)) {
+                continue;
+            }
+            String known = sequence.name().name();
+            int edits = known.equalsIgnoreCase(name) ? 0 : EditDistance.between(name, known, least);
+            if (edits < least
+                    || (edits == least && nearest != null && known.compareTo(nearest) < 0)) {
+                nearest = known;
+                least = edits;
+            }
+        }
+        return nearest;
+    }
+
+    /** The same name in capitals or in small letters, as databases fold names. */
+    private static @Nullable String inOtherCase(SequenceTable table, String schema, String name) {
+        for (String other : List.of(folded(name, 'a', 'A'), folded(name, 'A', 'a'))) {
+            if (!other.equals(name) && table.look(new SequenceName(schema, other)) != null) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    /** The name with its ASCII letters of one case in the other; no locale has a say. */
+    private static String folded(String name, char from, char to) {
+        StringBuilder folded = new StringBuilder(name);
+        for (int i = 0; i < folded.length(); i++) {
+            int letter = folded.charAt(i) - from;
+            if (letter >= 0 && letter < LETTERS) {
+                folded.setCharAt(i, (char) (to + letter));
+            }
+        }
+        return folded.toString();
+    }
+}

@@ -1,0 +1,444 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.DroppedBlocks;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.SlotRuns;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.access.Access;
+import io.nextval.server.state.accounts.AccountBook;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.collection.PagedTable;
+import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.SlotRun;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The sequences of a group, by id and by name, and the slots it owns. The applying thread only.
+ *
+ * <p>An id is {@code counter × 4096 + slot}. Each slot counts its sequences from 1 and never counts
+ * backwards, DROP or not, so an id names one incarnation of a sequence for ever; and the counters
+ * belong to the slots, so this stays true when a slot has another owner one day.
+ */
+public final class SequenceTable {
+    /** The greatest counter whose ids are still positive. */
+    static final long COUNTER_MAX = Long.MAX_VALUE / Slots.COUNT;
+
+    private final int group;
+    private final Locks locks;
+    private final BitSet owned = new BitSet(Slots.COUNT);
+    private final long[] counters = new long[Slots.COUNT];
+    private final Map<SequenceName, Sequence> byName = new HashMap<>();
+
+    /** By id, which is the order of a snapshot. */
+    private final PagedTable<Sequence> byId = new PagedTable<>();
+
+    private final DroppedBlocks<SequenceName> droppedBlocks = new DroppedBlocks<>();
+    private final DroppedNumbers droppedNumbers = new DroppedNumbers();
+    private final Databases databases = new Databases();
+    private final ExhaustionMarks exhaustionMarks = new ExhaustionMarks();
+    private final AccountBook accountBook = new AccountBook();
+    private final TableMemory memory = new TableMemory(this);
+
+    private final KeyOwners keyOwners = new KeyOwners(this);
+    private final Keys keys = new Keys(keyOwners);
+    private volatile boolean stamped;
+
+    /** Sequences with an option that came after the first release. */
+    private int laterOptions;
+
+    /** The hour of log time for {@link RecentDraws}, -1 while nodes may not read them. */
+    private int hour = -1;
+
+    private final Interner interner = new Interner();
+
+    /** The entry that gave the group its first slots, 0 before it. */
+    private long adoptedAtEntry;
+
+    private long commentBytes;
+    private long grantCount;
+
+    /** Room for grants that is set aside for the task that holds the locks. */
+    private long reservedGrants;
+
+    private volatile List<SlotRun> ownedRuns = List.of();
+
+    public SequenceTable(int group, Locks locks) {
+        this.group = group;
+        this.locks = locks;
+    }
+
+    /** A sequence that is to come into this table. */
+    Sequence sequence(
+            long id,
+            SequenceName name,
+            SequenceDefinition definition,
+            long lastValue,
+            boolean isCalled,
+            long epoch,
+            @Nullable String comment,
+            Access access) {
+        return new Sequence(
+                id,
+                new SequenceName(interner.of(name.schema()), name.name()),
+                interner.of(definition),
+                lastValue,
+                isCalled,
+                epoch,
+                comment,
+                interner.of(access));
+    }
+
+    /** Counts one more sequence in the slot; its id, or -1 if there are none left. */
+    long nextId(int slot) {
+        if (counters[slot] == COUNTER_MAX) {
+            return -1;
+        }
+        counters[slot]++;
+        return counters[slot] * Slots.COUNT + slot;
+    }
+
+    /** Whether there are more ids in the slot than anybody asks for at once. */
+    boolean hasIdsLeft(int slot) {
+        return counters[slot] < COUNTER_MAX - StateLimits.SEQUENCES_PER_GROUP_MAX;
+    }
+
+    void remove(Sequence sequence, long nowMillis) {
+        SequenceName name = sequence.name();
+        if (byName.remove(name) != sequence || !byId.remove(sequence.id())) {
+            throw new BrokenStateException("sequence " + name + " is not known by name and id");
+        }
+        keyOwners.end(sequence);
+        memory.remove(sequence);
+        laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
+        commentBytes -= bytes(sequence.comment());
+        grantCount -= sequence.access().grants().size();
+        close(sequence.accounts());
+        droppedBlocks.add(name, sequence.blockUntilMillis(), nowMillis);
+        droppedNumbers.add(sequence, nowMillis, memory.budget().droppedBytesMax());
+    }
+
+    /** An altered sequence takes the place of what it was. */
+    void replace(Sequence before, Sequence altered) {
+        laterOptions += altered.definition().hasLaterOption() ? 1 : 0;
+        laterOptions -= before.definition().hasLaterOption() ? 1 : 0;
+        memory.remove(before);
+        memory.add(altered);
+        replace(altered);
+    }
+
+    /** The same sequence in another form takes its place. */
+    void replace(Sequence sequence) {
+        sequence.setStamp(byId.stamp());
+        byName.put(sequence.name(), sequence);
+        byId.put(sequence.id(), sequence);
+    }
+
+    /** Sets or removes the comment; false if there is no room for it. */
+    boolean comment(Sequence sequence, @Nullable String comment) {
+        int more = bytes(comment) - bytes(sequence.comment());
+        if (commentBytes + more > StateLimits.COMMENT_BYTES_PER_GROUP_MAX) {
+            return false;
+        }
+        memory.remove(sequence);
+        sequence.setComment(comment);
+        memory.add(sequence);
+        commentBytes += more;
+        return true;
+    }
+
+    /** Sets who may do what; false if there is no room for more grants. */
+    boolean access(Sequence sequence, Access access) {
+        long more = (long) access.grants().size() - sequence.access().grants().size();
+        if (more > 0 && grantCount + reservedGrants + more > StateLimits.GRANTS_PER_GROUP_MAX) {
+            return false;
+        }
+        sequence.setAccess(access);
+        grantCount += more;
+        return true;
+    }
+
+    /**
+     * Sets room aside for so many more grants, 0 for none, instead of what was set aside before;
+     * false if there is not enough.
+     */
+    boolean reserveGrants(long more) {
+        reservedGrants = more;
+        return grantCount + more <= StateLimits.GRANTS_PER_GROUP_MAX;
+    }
+
+    /** As {@link #unavailable}, for numbers, which can be had while privileges are changed. */
+    @Nullable Answer unavailableToDraw(SequenceName name) {
+        if (!owned.get(Slots.of(name.schema(), name.name()))) {
+            return Answers.MOVED;
+        }
+        return locks.stopDraws() && locks.covers(name) ? Answers.BUSY : null;
+    }
+
+    /** As {@link #unavailable}, for a driver's blocks. */
+    @Nullable Answer unavailableToReserve(SequenceName name) {
+        return locks.stopReservations() ? unavailable(name) : unavailableToDraw(name);
+    }
+
+    /** The answer for a name that nothing can be done with here and now, else null. */
+    @Nullable Answer unavailable(SequenceName name) {
+        if (!owned.get(Slots.of(name.schema(), name.name()))) {
+            return Answers.MOVED;
+        }
+        return locks.covers(name) ? Answers.BUSY : null;
+    }
+
+    /** Runs a command on the sequence of this name, or says why it cannot run. */
+    Answer change(SequenceName name, Function<Sequence, Answer> command) {
+        Answer answer = unavailable(name);
+        if (answer != null) {
+            return answer;
+        }
+        Sequence sequence = find(name);
+        return sequence == null ? Refusals.unknownRelation(name) : command.apply(sequence);
+    }
+
+    public Answer adopt(int firstSlot, int lastSlot, long entry) {
+        if (firstSlot < 0 || lastSlot >= Slots.COUNT || firstSlot > lastSlot) {
+            return Refusals.badSlots(
+                    "slots " + firstSlot + "…" + lastSlot + " are not a run within 0…4095");
+        }
+        if (adoptedAtEntry != 0 && adoptedAtEntry != entry) {
+            return Answers.unchanged("group " + group + " was given its first slots before");
+        }
+        own(firstSlot, lastSlot);
+        adoptedAtEntry = entry;
+        return Answers.DONE;
+    }
+
+    void own(int firstSlot, int lastSlot) {
+        owned.set(firstSlot, lastSlot + 1);
+        ownedRuns = SlotRuns.of(owned, group);
+    }
+
+    /** Adds one that was not there before; false if its id or its name was. */
+    boolean put(Sequence sequence) {
+        memory.add(sequence);
+        commentBytes += bytes(sequence.comment());
+        grantCount += sequence.access().grants().size();
+        laterOptions += sequence.definition().hasLaterOption() ? 1 : 0;
+        sequence.setStamp(byId.stamp());
+        return byName.put(sequence.name(), sequence) == null && !byId.put(sequence.id(), sequence);
+    }
+
+    boolean owns(int slot) {
+        return owned.get(slot);
+    }
+
+    /** Any thread. */
+    public List<SlotRun> ownedRuns() {
+        return ownedRuns;
+    }
+
+    long counter(int slot) {
+        return counters[slot];
+    }
+
+    void setCounter(int slot, long counter) {
+        counters[slot] = counter;
+    }
+
+    long adoptedAtEntry() {
+        return adoptedAtEntry;
+    }
+
+    void setAdoptedAtEntry(long entry) {
+        adoptedAtEntry = entry;
+    }
+
+    public int size() {
+        return byId.size();
+    }
+
+    /**
+     * The sequence with this id, which the caller may change; null if there is none. What a view
+     * shows does not change, so a copy takes the place of a sequence that is in one.
+     */
+    public @Nullable Sequence find(long id) {
+        return own(byId.get(id));
+    }
+
+    /** As {@link #find(long)}. */
+    public @Nullable Sequence find(SequenceName name) {
+        return own(byName.get(name));
+    }
+
+    private @Nullable Sequence own(@Nullable Sequence found) {
+        return found == null || found.stamp() == byId.stamp() ? found : copied(found);
+    }
+
+    private Sequence copied(Sequence found) {
+        Sequence copy = found.clone();
+        replace(copy);
+        return copy;
+    }
+
+    /** The sequence with this id, for readers; null if there is none. */
+    public @Nullable Sequence look(long id) {
+        return byId.get(id);
+    }
+
+    /** The sequence of this name, for readers; null if there is none. */
+    public @Nullable Sequence look(SequenceName name) {
+        return byName.get(name);
+    }
+
+    /** All sequences by id, for a reader who is done before the next change. */
+    Iterable<Sequence> look() {
+        return byId.look();
+    }
+
+    /** All sequences by id as they are now, for readers on any thread at any time. */
+    public PagedTable.View<Sequence> view() {
+        return byId.view();
+    }
+
+    /** Those in some schemas, which the caller may change, by id. */
+    List<Sequence> inSchemas(Predicate<String> schemas) {
+        List<Sequence> found = new ArrayList<>();
+        for (Sequence sequence : byId.look()) {
+            if (schemas.test(sequence.name().schema())) {
+                found.add(sequence);
+            }
+        }
+        found.replaceAll(this::own);
+        return found;
+    }
+
+    int group() {
+        return group;
+    }
+
+    /** How many grants there are on all sequences. */
+    long grantCount() {
+        return grantCount;
+    }
+
+    long reservedGrants() {
+        return reservedGrants;
+    }
+
+    /** The table's memory use. */
+    public TableMemory memory() {
+        return memory;
+    }
+
+    /** The part of it that counts toward {@link MemoryBudget#dataBytes}. */
+    public long dataBytes() {
+        return memory.dataBytes();
+    }
+
+    public void setBudget(MemoryBudget budget) {
+        memory.setBudget(budget);
+        accountBook.setBudget(budget);
+    }
+
+    /** Bytes of UTF-8 of all comments. */
+    long commentBytes() {
+        return commentBytes;
+    }
+
+    /** Blocks of sequences that were dropped. */
+    public DroppedBlocks<SequenceName> droppedBlocks() {
+        return droppedBlocks;
+    }
+
+    /** How far sequences were that were dropped. */
+    public DroppedNumbers droppedNumbers() {
+        return droppedNumbers;
+    }
+
+    /** An entry begins: forgets what does not matter any more. */
+    public void begin(long nowMillis) {
+        droppedBlocks.forget(nowMillis);
+        droppedNumbers.forget(nowMillis);
+        exhaustionMarks.forget();
+        keys.sweep(nowMillis);
+        hour = droppedNumbers.remembers() ? RecentDraws.hourOf(nowMillis) : -1;
+    }
+
+    /** The hour in which draws are counted, -1 if they are not. */
+    int hour() {
+        return hour;
+    }
+
+    /** What the latest entry brought near its end. */
+    public ExhaustionMarks exhaustionMarks() {
+        return exhaustionMarks;
+    }
+
+    /** What the accounts of all sequences have in common. */
+    public AccountBook accountBook() {
+        return accountBook;
+    }
+
+    /** Accounts are given up, if there were any. */
+    void close(@Nullable Accounts accounts) {
+        if (accounts != null) {
+            accounts.close(accountBook);
+        }
+    }
+
+    /** Which key got which number. */
+    public Keys keys() {
+        return keys;
+    }
+
+    /** Which sequence the keys belong to. */
+    public KeyOwners keyOwners() {
+        return keyOwners;
+    }
+
+    /**
+     * Whether the log had an entry with the wall-clock time. From then on all replicas keep keys
+     * for their accounts, record skipped ranges and apply quotas; earlier entries are applied as
+     * the version that wrote them did. Any thread.
+     */
+    public boolean stamped() {
+        return stamped;
+    }
+
+    /** The log has its first such entry, or a snapshot says that it had one. */
+    public void setStamped() {
+        stamped = true;
+    }
+
+    /** Whether something in it came with keys and accounts. */
+    public boolean knowsKeys() {
+        return keys.known() || laterOptions > 0;
+    }
+
+    /** The databases whose applications draw from sequences that are here or were. */
+    public Databases databases() {
+        return databases;
+    }
+
+    Locks locks() {
+        return locks;
+    }
+
+    private static int bytes(@Nullable String comment) {
+        return comment == null ? 0 : comment.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

@@ -1,0 +1,267 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.DefinitionCodec;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.Quota;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.access.Access;
+import io.nextval.server.state.access.GrantsCodec;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.AccountsCodec;
+import io.nextval.server.state.snapshot.DroppedBlocksCodec;
+import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.SlotRun;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+
+/** The sequences of a snapshot, see {@link SnapshotFormat}. */
+public final class SequenceTableCodec {
+    /** Those that are created together are not counted one by one. */
+    private static final int SEQUENCES_MAX =
+            StateLimits.SEQUENCES_PER_GROUP_MAX + CommandLimits.TASK_NAMES_MAX;
+
+    private final ByteReader in;
+    private final SequenceTable table;
+    private final long blockUntilMax;
+
+    private SequenceTableCodec(ByteReader in, SequenceTable table, long blockUntilMax) {
+        this.in = in;
+        this.table = table;
+        this.blockUntilMax = blockUntilMax;
+    }
+
+    /** Roughly how many bytes {@link #writeBehind} writes. */
+    public static long guessBehind(SequenceTable table) {
+        return 64L * table.databases().uses() + 64L * table.droppedNumbers().byName().size();
+    }
+
+    /** What comes before the sequences, their number included. */
+    public static void writeBefore(ByteWriter out, SequenceTable table) {
+        out.writeUnsigned(table.adoptedAtEntry());
+        List<SlotRun> owned = table.ownedRuns();
+        out.writeUnsigned(owned.size());
+        for (SlotRun run : owned) {
+            out.writeUnsigned(run.firstSlot());
+            out.writeUnsigned(run.lastSlot());
+        }
+        writeCounters(out, table);
+        out.writeUnsigned(table.size());
+    }
+
+    /** One sequence, without the pages of its accounts, which follow; they come by their ids. */
+    public static void write(ByteWriter out, int version, Sequence sequence, long logTimeMillis) {
+        out.writeUnsigned(sequence.id());
+        out.writeText(sequence.name().schema());
+        out.writeText(sequence.name().name());
+        DefinitionCodec.write(out, sequence.definition());
+        out.writeSigned(sequence.lastValue());
+        out.writeBoolean(sequence.isCalled());
+        out.writeUnsigned(sequence.epoch());
+        String comment = sequence.comment();
+        out.writeBoolean(comment != null);
+        if (comment != null) {
+            out.writeText(comment);
+        }
+        GrantsCodec.write(out, sequence.access());
+        out.writeUnsigned(sequence.blockUntilMillis());
+        if (version >= SnapshotFormat.WITH_MEMBERS) {
+            RecentDrawsCodec.write(out, sequence.draws(), logTimeMillis);
+        }
+        if (version >= SnapshotFormat.WITH_KEYS) {
+            out.writeUnsigned(sequence.keyHistory());
+        }
+        if (version >= SnapshotFormat.WITH_BUDGET) {
+            writeQuota(out, sequence.quota());
+        }
+        if (sequence.accounts() != null) {
+            AccountsCodec.writeBefore(out, version, sequence.accounts());
+        }
+    }
+
+    private static void writeQuota(ByteWriter out, Quota quota) {
+        boolean set = !quota.equals(Quota.DEFAULTS);
+        out.writeBoolean(set);
+        if (set) {
+            out.writeSigned(quota.keys());
+            out.writeSigned(quota.accounts());
+        }
+    }
+
+    /** What comes behind them. */
+    public static void writeBehind(ByteWriter out, int version, SequenceTable table) {
+        DroppedBlocksCodec.write(out, table.droppedBlocks());
+        if (version >= SnapshotFormat.WITH_DATABASES) {
+            DatabasesCodec.write(out, table.databases());
+        }
+        if (version >= SnapshotFormat.WITH_MEMBERS) {
+            DroppedNumbersCodec.write(out, table.droppedNumbers());
+        }
+    }
+
+    private static void writeCounters(ByteWriter out, SequenceTable table) {
+        int used = 0;
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            used += table.counter(slot) == 0 ? 0 : 1;
+        }
+        out.writeUnsigned(used);
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            if (table.counter(slot) != 0) {
+                out.writeUnsigned(slot);
+                out.writeUnsigned(table.counter(slot));
+            }
+        }
+    }
+
+    public static void read(
+            ByteReader in,
+            int version,
+            SequenceTable table,
+            long logTimeMillis,
+            long appliedEntries) {
+        long blockUntilMax = BlockLeases.until(logTimeMillis, CommandLimits.HELD_MILLIS_MAX);
+        SequenceTableCodec reader = new SequenceTableCodec(in, table, blockUntilMax);
+        table.setAdoptedAtEntry(in.readUpTo(appliedEntries, "entry of the first slots"));
+        reader.readOwned();
+        reader.readCounters();
+        reader.readSequences(version, logTimeMillis);
+        DroppedBlocksCodec.read(in, logTimeMillis, table.droppedBlocks());
+        if (version >= SnapshotFormat.WITH_DATABASES) {
+            DatabasesCodec.read(in, logTimeMillis, table.databases());
+        }
+        if (version >= SnapshotFormat.WITH_MEMBERS) {
+            DroppedNumbersCodec.read(in, logTimeMillis, table.droppedNumbers());
+        }
+    }
+
+    private void readOwned() {
+        int runs = in.readCount(Slots.COUNT, 2, "owned slot run count");
+        in.require(runs == 0 || table.adoptedAtEntry() != 0, "owned slots that were never given");
+        int free = 0;
+        for (int i = 0; i < runs; i++) {
+            int first = (int) in.readUpTo(Slots.COUNT - 1, "first owned slot");
+            int last = (int) in.readUpTo(Slots.COUNT - 1, "last owned slot");
+            in.require(
+                    first >= free && first <= last,
+                    "owned slots " + first + "…" + last + " are out of order");
+            table.own(first, last);
+            free = last + 2; // a neighbour would have been part of the same run
+        }
+    }
+
+    private void readCounters() {
+        int count = in.readCount(Slots.COUNT, 2, "slot counter count");
+        int free = 0;
+        for (int i = 0; i < count; i++) {
+            int slot = (int) in.readUpTo(Slots.COUNT - 1, "slot of a counter");
+            long counter = in.readUpTo(SequenceTable.COUNTER_MAX, "slot counter");
+            in.require(slot >= free && counter != 0, "counter of slot " + slot + " is misplaced");
+            table.setCounter(slot, counter);
+            free = slot + 1;
+        }
+    }
+
+    private void readSequences(int version, long logTimeMillis) {
+        int count = in.readCount(SEQUENCES_MAX, 12, "sequence count");
+        long before = 0;
+        for (int i = 0; i < count; i++) {
+            long id = in.readUpTo(Long.MAX_VALUE, "sequence id");
+            if (id <= before) {
+                throw in.fail("sequence id " + id + " is out of order");
+            }
+            before = id;
+            Sequence sequence = readSequence(id);
+            if (version >= SnapshotFormat.WITH_MEMBERS) {
+                sequence.setDraws(RecentDrawsCodec.read(in, logTimeMillis));
+            }
+            if (version >= SnapshotFormat.WITH_KEYS) {
+                int history = (int) in.readUpTo(Integer.MAX_VALUE, "history of keys");
+                in.require(
+                        history == 0 || table.keyOwners().begin(sequence, history),
+                        "a history of keys of two sequences,");
+            }
+            if (version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("has a quota")) {
+                Quota quota =
+                        new Quota(
+                                in.readSigned("quota of keys"), in.readSigned("quota of accounts"));
+                in.require(
+                        Math.min(quota.keys(), quota.accounts()) >= Quota.DEFAULT
+                                && !quota.equals(Quota.DEFAULTS),
+                        "an impossible quota,");
+                sequence.setQuota(quota);
+            }
+            if (sequence.accounts() != null) {
+                readAccounts(sequence, version);
+            }
+        }
+    }
+
+    private void readAccounts(Sequence sequence, int version) {
+        Accounts accounts =
+                AccountsCodec.read(
+                        in, version, sequence.definition().increment() < 0, table.accountBook());
+        in.require(
+                accounts.last() == null || accounts.goOn(sequence.lastValue(), sequence.isCalled()),
+                "accounts of numbers that are still to come,");
+        sequence.setAccounts(accounts);
+    }
+
+    private Sequence readSequence(long id) {
+        String schema = in.readText(CommandLimits.NAME_BYTES_MAX, "schema name");
+        String text = in.readText(CommandLimits.NAME_BYTES_MAX, "sequence name");
+        SequenceName name = new SequenceName(schema, text);
+        SequenceDefinition definition = DefinitionCodec.read(in);
+        long lastValue = in.readSigned("last value");
+        boolean isCalled = in.readBoolean("is called");
+        long epoch = in.readUpTo(Long.MAX_VALUE, "epoch");
+        String comment = readComment();
+        Access access = GrantsCodec.read(in, Privileges.ON_SEQUENCE);
+        long blockUntil = in.readUpTo(blockUntilMax, "end of blocks");
+        String problem = problemOf(id, name, definition, lastValue);
+        if (problem != null) {
+            throw in.fail("sequence " + name.display() + " with id " + id + ": " + problem);
+        }
+        Sequence sequence =
+                table.sequence(id, name, definition, lastValue, isCalled, epoch, comment, access);
+        sequence.setBlockUntilMillis(blockUntil);
+        in.require(
+                table.grantCount() + access.grants().size() <= StateLimits.GRANTS_PER_GROUP_MAX,
+                "too many grants on all sequences");
+        if (!table.put(sequence)) {
+            throw in.fail("sequence " + name.display() + " is there twice,");
+        }
+        return sequence;
+    }
+
+    private @Nullable String readComment() {
+        if (!in.readBoolean("has a comment")) {
+            return null;
+        }
+        String comment = in.readText(CommandLimits.COMMENT_BYTES_MAX, "comment");
+        in.require(!comment.isEmpty(), "an empty comment");
+        return comment;
+    }
+
+    private @Nullable String problemOf(
+            long id, SequenceName name, SequenceDefinition definition, long lastValue) {
+        int slot = Slots.ofId(id);
+        if (!table.owns(slot)) {
+            return "its slot is not owned,";
+        } else if (slot != Slots.of(name.schema(), name.name())) {
+            return "it is in the wrong slot,";
+        } else if (id / Slots.COUNT < 1 || id / Slots.COUNT > table.counter(slot)) {
+            return "it was never counted in its slot,";
+        } else if (lastValue < definition.minValue() || lastValue > definition.maxValue()) {
+            return "its last value " + lastValue + " is out of its bounds,";
+        }
+        return DefinitionCheck.problemOf(definition);
+    }
+}

@@ -1,0 +1,90 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.memory.MemoryUsage.Kind;
+
+import java.util.Map;
+
+/**
+ * Counts the memory of a {@link SequenceTable} and says whether it may grow. The applying thread
+ * only.
+ */
+public final class TableMemory {
+    private final SequenceTable table;
+    private MemoryBudget budget = MemoryBudget.NONE;
+    private long sequenceBytes;
+    private long commentBytes;
+
+    TableMemory(SequenceTable table) {
+        this.table = table;
+    }
+
+    MemoryBudget budget() {
+        return budget;
+    }
+
+    void setBudget(MemoryBudget to) {
+        budget = to;
+    }
+
+    /** Counts a sequence and its comment as they are now. */
+    void add(Sequence sequence) {
+        sequenceBytes += HeapBytes.sequence(sequence.name(), sequence.definition().accounts());
+        commentBytes += HeapBytes.text(sequence.comment());
+    }
+
+    /** Undoes {@link #add}. */
+    void remove(Sequence sequence) {
+        sequenceBytes -= HeapBytes.sequence(sequence.name(), sequence.definition().accounts());
+        commentBytes -= HeapBytes.text(sequence.comment());
+    }
+
+    /** Whether the data may grow by so many bytes; it may always stay as it is, or shrink. */
+    boolean hasRoom(long more) {
+        return more <= 0 || dataBytes() + more <= budget.dataBytes();
+    }
+
+    /** The same once the group has got the memory that is free in the cluster. */
+    boolean hasRoomEventually(long more) {
+        return more <= freeBytes();
+    }
+
+    /** What no group of the cluster uses of the budget; below 0 beyond it. */
+    long freeBytes() {
+        return budget.ceilingBytes() - dataBytes();
+    }
+
+    boolean isWithinBudget() {
+        return dataBytes() <= budget.dataBytes();
+    }
+
+    long dataBytes() {
+        return sequenceBytes
+                + commentBytes
+                + keyBytes()
+                + grantBytes()
+                + table.accountBook().heapBytes()
+                + table.droppedBlocks().heapBytes();
+    }
+
+    private long keyBytes() {
+        return (long) table.keys().table().size() * HeapBytes.KEY;
+    }
+
+    private long grantBytes() {
+        return (table.grantCount() + table.reservedGrants()) * HeapBytes.GRANT;
+    }
+
+    /** Puts the bytes of each kind that a table has. */
+    public void addTo(Map<Kind, Long> bytes) {
+        bytes.put(Kind.SEQUENCES, sequenceBytes);
+        bytes.put(Kind.COMMENTS, commentBytes);
+        bytes.put(Kind.KEYS, keyBytes());
+        bytes.put(Kind.GRANTS, grantBytes());
+        bytes.put(Kind.ACCOUNTS, table.accountBook().heapBytes());
+        bytes.put(Kind.BLOCKS, table.droppedBlocks().heapBytes());
+        bytes.put(Kind.DROPPED, table.droppedNumbers().heapBytes());
+        bytes.put(Kind.DATABASES, table.databases().heapBytes());
+    }
+}

@@ -1,0 +1,116 @@
+package io.nextval.server.state.snapshot;
+
+import io.nextval.server.state.GroupState;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * What {@link SnapshotWriter} and {@link SnapshotReader} agree on.
+ *
+ * <pre>
+ * snapshot  := "NXVS" | version u8 = 5 to 9 | group | log time | applied entries
+ *            | budget, from version 9 on
+ *            | catalog | sequences | locks | clients | keys, from version 8 on
+ *            | CRC-32C of all before (4 bytes, big-endian)
+ * budget    := smallest heap | bytes for data | bytes beside it | ceiling, see MemoryBudget
+ *            | did the log have an entry with the wall-clock time
+ * catalog   := n, node by id… | n, (first slot, last slot, group) by slot… | schemas | users
+ *            | tasks | members, from version 7 on
+ * members   := voters per group, see Replicas
+ *            | node: joined, zone, leaving, starts, the latest if any; by id…
+ *            | n, (incarnation, id) of those that were removed, in that order…
+ *            | n, host from which a node is to join, in the order of their announcement…
+ * schemas   := last schema id | n, (name, id, access) by name… without public | access to public
+ *            | dropped blocks, each with the schema
+ * users     := last user id | n, (name, id, superuser, has a verifier, verifier,
+ *              is in pg_monitor, from version 9 on) by name…
+ * access    := owner, 0 = nobody | n, (user, 0 = everybody, privileges) by user…
+ * tasks     := last task id | 0 u8
+ *            | n, (id, task, who must own what it is about, 0 = nobody, is the ticket settled)
+ *              by id… of the open ones
+ *            | if there are any, of the first: n, (schema id, schema)…, state, answer if decided
+ *            | n, (id, answer, log time of its end) by id… of those that are done
+ * sequences := entry that gave the first slots, 0 = none | n, (first slot, last slot) by slot…
+ *            | n, (slot, counter) by slot… | n, sequence by id…
+ *            | dropped blocks, each with the schema and the name
+ *            | databases, from version 6 on | dropped numbers, from version 7 on
+ * databases := end of what was forgotten in log time, 0 = none
+ *            | n, (schema, name, n, (label, last seen)…)… by last seen
+ * dropped numbers := are they remembered
+ *            | n, (schema, name, last value, increment, log time of the drop) by that time…
+ * dropped blocks := end of those of all names, 0 = none | n, (of what, end in log time) by name…
+ * sequence  := id | schema | name | definition | last value | is called | epoch
+ *            | has a comment, comment | access | end of blocks in log time, 0 = never
+ *            | recent draws, from version 7 on | number of the history of its keys, from version 8 on
+ *            | has a quota, and if so that of keys and of accounts, from version 9 on
+ *            | accounts, if its definition has them
+ * accounts  := is one forgotten, and if so the last such number
+ *            | n, name of a user of restored accounts…, from version 9 on | n, (n, bytes of a page)…, see
+ *              PackedAccounts, by number as they were drawn
+ * recent draws := are there any, and if so full hours of log time since the last one, numbers drawn
+ *              in that hour, in the hour before, in the same day before that hour, in the day before
+ * locks     := finished task | task with locks, 0 = none | n, (schema, name) by name…
+ *            | n, (schema id, schema) by schema…
+ *            | are they of a grant, and if so who must own the sequences, 0 = nobody, and the grant
+ *            | n, (first, last) dropped schema id…
+ * clients   := how many were registered | n, client by last seen…
+ * client    := registration | hash and user, see SecretNumber
+ *            | last seen | answered below | refused up to
+ *            | n, (call, answer) by call…
+ * keys      := last history | swept segment, and when in seconds of log time
+ *            | n, (id (16 bytes), number (8 bytes), history (4 bytes),
+ *              log time of the draw in seconds (4 bytes)) by id…
+ * </pre>
+ *
+ * A state is written as the oldest version that can hold it, so that nodes can read it that know no
+ * more. Versions before 5 are refused.
+ *
+ * <p>Numbers are LEB128, those of values and groups zigzag. There is one order and one form for
+ * everything, so that equal states have equal bytes.
+ */
+public final class SnapshotFormat {
+    /** "NXVS". */
+    static final int MAGIC = 0x4E58_5653;
+
+    static final int OLDEST_VERSION = 5;
+
+    /** The first that has databases. */
+    public static final int WITH_DATABASES = 6;
+
+    /** The first that has members, dropped numbers and recent draws. */
+    public static final int WITH_MEMBERS = 7;
+
+    /** The first that has keys, and options of sequences that came with them. */
+    public static final int WITH_KEYS = 8;
+
+    /** The first that has a memory budget, quotas, and accounts with dates and skipped ranges. */
+    public static final int WITH_BUDGET = 9;
+
+    static final int VERSION = WITH_BUDGET;
+    public static final int CHECKSUM_BYTES = 4;
+
+    private SnapshotFormat() {}
+
+    /** The oldest version that can hold the state. */
+    public static int versionOf(GroupState state) {
+        if (state.memory().budget().isSet() || state.stamped()) {
+            return WITH_BUDGET;
+        } else if (state.knowsKeys()) {
+            return WITH_KEYS;
+        } else if (state.knowsMembers()) {
+            return WITH_MEMBERS;
+        }
+        return state.knowsDatabases() ? WITH_DATABASES : OLDEST_VERSION;
+    }
+
+    public static int checksum(byte[] bytes, int length) {
+        return checksum(ByteBuffer.wrap(bytes, 0, length));
+    }
+
+    static int checksum(ByteBuffer bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+}

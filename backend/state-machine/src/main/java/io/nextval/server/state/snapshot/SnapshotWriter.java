@@ -1,0 +1,141 @@
+package io.nextval.server.state.snapshot;
+
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.AccountsCodec;
+import io.nextval.server.state.catalog.CatalogCodec;
+import io.nextval.server.state.clients.ClientTable;
+import io.nextval.server.state.clients.ClientTableCodec;
+import io.nextval.server.state.collection.PagedTable;
+import io.nextval.server.state.keys.KeyTable;
+import io.nextval.server.state.keys.KeysCodec;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.sequences.LocksCodec;
+import io.nextval.server.state.sequences.Sequence;
+import io.nextval.server.state.sequences.SequenceTable;
+import io.nextval.server.state.sequences.SequenceTableCodec;
+import io.nextval.wire.codec.ByteWriter;
+
+import java.util.zip.CRC32C;
+
+/**
+ * A group's state into bytes, see {@link SnapshotFormat}: as it was when this was made, on whatever
+ * thread and however much later it is written. Made by the applying thread, which turns all but the
+ * sequences into bytes; of those there may be a million, and they are only looked at here.
+ */
+public final class SnapshotWriter {
+    private static final int PIECE_BYTES = 65_536;
+
+    /** Takes the bytes piece by piece. */
+    public interface Sink<E extends Exception> {
+        /** The first {@code length} bytes, which are valid during the call only. */
+        void write(byte[] bytes, int length) throws E;
+    }
+
+    private final int version;
+    private final long logTimeMillis;
+    private final ByteWriter before;
+    private final PagedTable.View<Sequence> sequences;
+    private final ByteWriter behind;
+    private final KeyTable.View keys;
+
+    public SnapshotWriter(GroupState state) {
+        SequenceTable table = state.sequences();
+        version = SnapshotFormat.versionOf(state);
+        logTimeMillis = state.logTimeMillis();
+        before = writer(1024);
+        before.writeFixedInt(SnapshotFormat.MAGIC);
+        before.writeByte(version);
+        before.writeSigned(state.group());
+        before.writeUnsigned(logTimeMillis);
+        before.writeUnsigned(state.appliedEntries());
+        if (version >= SnapshotFormat.WITH_BUDGET) {
+            MemoryBudget budget = state.memory().budget();
+            before.writeUnsigned(budget.heapBytes());
+            before.writeUnsigned(budget.dataBytes());
+            before.writeUnsigned(budget.sideBytes());
+            before.writeUnsigned(budget.ceilingBytes());
+            before.writeBoolean(state.stamped());
+        }
+        CatalogCodec.write(before, version, state.catalog());
+        SequenceTableCodec.writeBefore(before, table);
+        sequences = table.view();
+        ClientTable clients = state.clients();
+        behind = writer(SequenceTableCodec.guessBehind(table) + ClientTableCodec.guess(clients));
+        SequenceTableCodec.writeBehind(behind, version, table);
+        LocksCodec.write(behind, state.locks());
+        ClientTableCodec.write(behind, clients);
+        if (version >= SnapshotFormat.WITH_KEYS) {
+            KeysCodec.writeBefore(behind, table.keys());
+        }
+        keys = table.keys().table().view();
+    }
+
+    private static ByteWriter writer(long bytes) {
+        return new ByteWriter((int) Math.min(bytes, 1 << 30), SnapshotFormatException::new);
+    }
+
+    /** Writes the snapshot; returns how many bytes it has. */
+    public <E extends Exception> long writeTo(Sink<E> out) throws E {
+        try {
+            return writeAll(out);
+        } finally {
+            keys.end();
+        }
+    }
+
+    private <E extends Exception> long writeAll(Sink<E> out) throws E {
+        CRC32C checksum = new CRC32C();
+        long bytes = write(before, checksum, out);
+        ByteWriter piece = writer(PIECE_BYTES + PIECE_BYTES / 8);
+        for (Sequence sequence : sequences) {
+            SequenceTableCodec.write(piece, version, sequence, logTimeMillis);
+            bytes += writeFull(piece, checksum, out);
+            Accounts accounts = sequence.accounts();
+            for (int page = 0; accounts != null && page < accounts.pageCount(); page++) {
+                AccountsCodec.writePage(piece, accounts, page);
+                bytes += writeFull(piece, checksum, out);
+            }
+        }
+        bytes += write(piece, checksum, out);
+        bytes += write(behind, checksum, out);
+        piece.clear();
+        bytes += writeKeys(piece, checksum, out);
+        piece.writeFixedInt((int) checksum.getValue());
+        return bytes + write(piece, checksum, out);
+    }
+
+    private <E extends Exception> long writeKeys(ByteWriter piece, CRC32C checksum, Sink<E> out)
+            throws E {
+        long[] bytes = {0};
+        keys.read(
+                (high, low, value, mark) -> {
+                    KeysCodec.write(piece, high, low, value, mark);
+                    if (piece.size() >= PIECE_BYTES) {
+                        bytes[0] += write(piece, checksum, out);
+                        piece.clear();
+                    }
+                });
+        bytes[0] += write(piece, checksum, out);
+        piece.clear();
+        return bytes[0];
+    }
+
+    /** Passes a piece on when it is long enough. */
+    private static <E extends Exception> int writeFull(
+            ByteWriter piece, CRC32C checksum, Sink<E> out) throws E {
+        if (piece.size() < PIECE_BYTES) {
+            return 0;
+        }
+        int bytes = write(piece, checksum, out);
+        piece.clear();
+        return bytes;
+    }
+
+    private static <E extends Exception> int write(ByteWriter piece, CRC32C checksum, Sink<E> out)
+            throws E {
+        checksum.update(piece.array(), 0, piece.size());
+        out.write(piece.array(), piece.size());
+        return piece.size();
+    }
+}

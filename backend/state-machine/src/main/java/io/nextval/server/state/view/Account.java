@@ -1,0 +1,126 @@
+package io.nextval.server.state.view;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
+
+/**
+ * What a sequence knows of one of its numbers, or of a range that it skipped. Immutable.
+ *
+ * <p>Times are the leader's wall clock in milliseconds since 1970, or 0 if unknown. A user is an id
+ * of the catalog, 0 for somebody who did not log in, or below 0 for {@link
+ * AccountList#restoredUser}.
+ *
+ * @param number the first number, if this is a range
+ * @param drawnMillis when it was drawn or skipped
+ * @param drawer who did that
+ * @param key the idempotency key of the draw, null if there was none
+ * @param endedMillis when it was settled, made void or skipped; 0 while it is open
+ * @param ender who did that; 0 while it is open
+ * @param reason why it is void or skipped; otherwise null
+ * @param span the rest of a skipped range; otherwise null
+ */
+public record Account(
+        long number,
+        long drawnMillis,
+        long drawer,
+        @Nullable String key,
+        State state,
+        long endedMillis,
+        long ender,
+        @Nullable String reason,
+        @Nullable Span span) {
+
+    /** What became of a number. */
+    public enum State {
+        /** Nobody has said yet. */
+        OPEN(0, "open"),
+        /** What it numbers is stored. */
+        SETTLED(1, "settled"),
+        /** Nothing will ever have it. */
+        VOID(2, "void"),
+        /** The sequence was moved past it; a lost cluster or another system may have issued it. */
+        SKIPPED(3, "skipped");
+
+        private final int code;
+        private final String word;
+
+        State(int code, String word) {
+            this.code = code;
+            this.word = word;
+        }
+
+        /** As snapshots have it. */
+        public int code() {
+            return code;
+        }
+
+        /** As users see it. */
+        public String word() {
+            return word;
+        }
+    }
+
+    /** Where a range ends, and the sequence's increment within it. */
+    public record Span(long last, long step) {}
+
+    /** The account of a number that was just drawn. */
+    public static Account drawn(long number, long wallMillis, long user, @Nullable String key) {
+        return new Account(number, wallMillis, user, key, State.OPEN, 0, 0, null, null);
+    }
+
+    /** The account of numbers that were just skipped. */
+    public static Account skipped(
+            long first, Span span, long wallMillis, long user, String reason) {
+        return new Account(
+                first, wallMillis, user, null, State.SKIPPED, wallMillis, user, reason, span);
+    }
+
+    public boolean open() {
+        return state == State.OPEN;
+    }
+
+    /** The last number that this account is about. */
+    public long last() {
+        return span == null ? number : span.last();
+    }
+
+    /** How many numbers it is about, up to {@code Long.MAX_VALUE}. */
+    public long count() {
+        if (span == null) {
+            return 1;
+        }
+        long steps =
+                span.step() > 0
+                        ? Long.divideUnsigned(span.last() - number, span.step())
+                        : Long.divideUnsigned(number - span.last(), -span.step());
+        return steps < 0 || steps == Long.MAX_VALUE ? Long.MAX_VALUE : steps + 1;
+    }
+
+    /**
+     * The same number, settled or void.
+     *
+     * @param why why it is void; null if it is settled
+     */
+    public Account ended(@Nullable String why, long wallMillis, long user) {
+        State end = why == null ? State.SETTLED : State.VOID;
+        return new Account(number, drawnMillis, drawer, key, end, wallMillis, user, why, null);
+    }
+
+    public Account withKey(String text) {
+        return new Account(
+                number, drawnMillis, drawer, text, state, endedMillis, ender, reason, span);
+    }
+
+    /** A part of this skipped range. */
+    public Account part(long first, long last) {
+        Span part = new Span(last, Objects.requireNonNull(span).step());
+        return new Account(
+                first, drawnMillis, drawer, key, state, endedMillis, ender, reason, part);
+    }
+
+    /** The same account with unknown times. */
+    public Account undated() {
+        return new Account(number, 0, drawer, key, state, 0, ender, reason, span);
+    }
+}

@@ -1,0 +1,83 @@
+package io.nextval.server.state.view;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/**
+ * The sequences of a group that people look for.
+ *
+ * @param busiest those from which most numbers were drawn in the last hour, the busiest first; none
+ *     without draws
+ * @param fullest those of which most is used, the fullest first; none that cycles or is unused
+ */
+public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fullest) {
+    /** How many there are of each at most. */
+    public static final int MAX = 10;
+
+    public static final NotableSequences NONE = new NotableSequences(List.of(), List.of());
+
+    /** The first of several groups together. */
+    public static NotableSequences of(List<NotableSequences> groups) {
+        Search search = new Search();
+        for (NotableSequences group : groups) {
+            group.busiest.forEach(search::offerBusy);
+            group.fullest.forEach(search::offerFull);
+        }
+        return search.found();
+    }
+
+    /** Takes all sequences one after the other, and keeps the first. One thread at a time. */
+    public static final class Search {
+        private final Best busiest = new Best();
+        private final Best fullest = new Best();
+
+        private void offerBusy(SequenceInfo info) {
+            busiest.offer((double) info.drawnLastHour(), info);
+        }
+
+        private void offerFull(SequenceInfo info) {
+            fullest.offer(info.definition().cycle() ? 0 : info.usedRatio(), info);
+        }
+
+        public void offer(SequenceInfo info) {
+            offerBusy(info);
+            offerFull(info);
+        }
+
+        public NotableSequences found() {
+            return new NotableSequences(busiest.list(), fullest.list());
+        }
+    }
+
+    /** One that was found, and how far it stands out. */
+    private record Found(double measure, SequenceInfo info) {}
+
+    /** The first so far. */
+    private static final class Best {
+        private static final Comparator<Found> FIRST =
+                Comparator.comparingDouble(Found::measure)
+                        .reversed()
+                        .thenComparing(f -> f.info().schema())
+                        .thenComparing(f -> f.info().name());
+
+        private final PriorityQueue<Found> found = new PriorityQueue<>(FIRST.reversed());
+
+        void offer(double measure, SequenceInfo info) {
+            if (measure <= 0 || (found.size() == MAX && measure < found.element().measure())) {
+                return;
+            }
+            found.add(new Found(measure, info));
+            if (found.size() > MAX) {
+                found.remove();
+            }
+        }
+
+        List<SequenceInfo> list() {
+            List<Found> sorted = new ArrayList<>(found);
+            sorted.sort(FIRST);
+            return sorted.stream().map(Found::info).toList();
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.nextval.server.state.view;
+
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.access.Access;
+import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.util.List;
+
+/**
+ * A sequence as it stood when the state was read. Immutable.
+ *
+ * @param id names this incarnation of the sequence for ever
+ * @param schema name of its schema
+ * @param name its name in the schema
+ * @param definition its options, all filled in
+ * @param lastValue the last value handed out, or the next one while {@code isCalled} is false
+ * @param isCalled whether {@code lastValue} was handed out
+ * @param epoch how often ALTER SEQUENCE or SETVAL changed it since it was created
+ * @param comment of COMMENT ON SEQUENCE, null if there is none
+ * @param owner who may alter, drop, grant and revoke; 0 for nobody but superusers
+ * @param grants by user; none for the owner unless privileges were revoked from it
+ * @param drawnLastHour how many numbers were drawn in the last hour of log time, those reserved by
+ *     drivers included; 0 while some node of the group does not keep count
+ * @param drawnLastDay the same for the last day
+ * @param sequenceUsage its idempotency keys and accounts, counted
+ */
+public record SequenceInfo(
+        long id,
+        String schema,
+        String name,
+        SequenceDefinition definition,
+        long lastValue,
+        boolean isCalled,
+        long epoch,
+        @Nullable String comment,
+        long owner,
+        List<Grant> grants,
+        long drawnLastHour,
+        long drawnLastDay,
+        SequenceUsage sequenceUsage) {
+    public SequenceInfo {
+        grants = List.copyOf(grants);
+    }
+
+    public SequenceName fullName() {
+        return new SequenceName(schema, name);
+    }
+
+    /** How many numbers are left; in a sequence that cycles, before it begins again. */
+    public BigInteger numbersLeft() {
+        return NumbersLeft.count(definition, lastValue, isCalled);
+    }
+
+    /** What part of its numbers is used, from 0 to 1. */
+    public double usedRatio() {
+        return NumbersLeft.used(definition, lastValue, isCalled);
+    }
+
+    /**
+     * How long the numbers last if they are drawn as in the last hour; null if none were, or if the
+     * sequence never ends.
+     */
+    public @Nullable Long secondsLeftByHour() {
+        return TimeLeft.seconds(this, drawnLastHour, 3_600);
+    }
+
+    /** The same as in the last day. */
+    public @Nullable Long secondsLeftByDay() {
+        return TimeLeft.seconds(this, drawnLastDay, 86_400);
+    }
+
+    /**
+     * Whether the user, who is no superuser, has at least one of the privileges.
+     *
+     * @param anyOf bits of {@link io.nextval.server.command.Privileges}
+     */
+    public boolean allows(long userId, int anyOf) {
+        return Access.allows(owner, grants, userId, anyOf);
+    }
+}

@@ -1,0 +1,103 @@
+package io.nextval.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.Command;
+import io.nextval.server.state.clients.SecretNumber;
+import io.nextval.sql.DataType;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.Ticket;
+
+import java.util.List;
+import java.util.UUID;
+
+/** Short ways to say what the tests of the state ask of it. */
+public final class Requests {
+    public static final long MIN = Long.MIN_VALUE;
+    public static final long MAX = Long.MAX_VALUE;
+
+    /** What client number 1 gets in a group that registers it first. */
+    static final long CLIENT = registration(1, 1);
+
+    private Requests() {}
+
+    /** Group 1 with all slots and client number 1. */
+    public static GroupState readyGroup() {
+        GroupState state = GroupState.empty(1);
+        one(state, new Command.AdoptSlots(0, Slots.COUNT - 1));
+        assertThat(one(state, register(1))).isEqualTo(new Answer.Registered(CLIENT));
+        return state;
+    }
+
+    public static Answer one(GroupState state, Command command) {
+        return one(state, state.logTimeMillis(), command);
+    }
+
+    public static Answer one(GroupState state, long logTimeMillis, Command command) {
+        return state.apply(new Batch(logTimeMillis, List.of(command))).get(0);
+    }
+
+    public static Command register(long number) {
+        return new Command.RegisterClient(0, new UUID(0, number));
+    }
+
+    /** What a client gets that is the {@code nth} one which a group registers. */
+    static long registration(long number, long nth) {
+        return SecretNumber.of(new UUID(0, number), nth);
+    }
+
+    /** The call of client 1 with nothing settled. */
+    public static Ticket call(long call) {
+        return new Ticket(CLIENT, call, 1);
+    }
+
+    static Command next(Ticket ticket, long sequenceId, long count) {
+        return new Command.Next(ticket, sequenceId, count, false);
+    }
+
+    public static Command next(Ticket ticket, String name, long count) {
+        return new Command.NextByName(ticket, "public", name, count, false);
+    }
+
+    public static Command createSequence(
+            Ticket ticket, String name, SequenceDefinition definition) {
+        return new Command.CreateSequence(ticket, "public", name, definition, false, 0);
+    }
+
+    public static Command dropSequence(Ticket ticket, String name) {
+        return new Command.DropSequence(ticket, "public", name, false);
+    }
+
+    /** The command of the user with this id, who is no superuser. */
+    static Command as(long user, Command command) {
+        return new Command.As(user, false, (Command.Ticketed) command);
+    }
+
+    public static Command reserve(Ticket ticket, String name, long count, long validMillis) {
+        return new Command.Reserve(ticket, "public", name, count, validMillis);
+    }
+
+    /** {@code CREATE SEQUENCE … CACHE 50}. */
+    public static SequenceDefinition cached() {
+        return new SequenceDefinition(DataType.BIGINT, 1, 1, 1, MAX, false, 50, false);
+    }
+
+    /** {@code CREATE SEQUENCE} without options. */
+    public static SequenceDefinition plain() {
+        return bounded(1, 1, 1, MAX, false);
+    }
+
+    public static SequenceDefinition bounded(
+            long start, long increment, long min, long max, boolean cycle) {
+        return new SequenceDefinition(DataType.BIGINT, start, increment, min, max, cycle, 1, true);
+    }
+
+    public static String sqlStateOf(Answer answer) {
+        return answer instanceof Answer.Rejected rejected ? rejected.sqlState() : "none: " + answer;
+    }
+
+    public static String messageOf(Answer answer) {
+        return answer instanceof Answer.Rejected rejected ? rejected.message() : "none: " + answer;
+    }
+}

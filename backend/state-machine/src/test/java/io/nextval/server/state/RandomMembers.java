@@ -1,0 +1,49 @@
+package io.nextval.server.state;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.Replicas;
+import io.nextval.wire.Ticket;
+
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/** What could be said of a few nodes, each with one of two data directories. */
+final class RandomMembers {
+    private RandomMembers() {}
+
+    /** Something that nodes say by themselves. */
+    static Command told(SplittableRandom random) {
+        String id = id(random);
+        UUID incarnation = new UUID(0, random.nextInt(2));
+        NodeRecord node =
+                new NodeRecord(
+                        id, incarnation, "h" + random.nextInt(9) + ":7651", "h", 7650, "h:7652");
+        return switch (random.nextInt(6)) {
+            case 0, 1 -> new Command.RecordNode(node);
+            case 2 -> new Command.AdmitNode(node, random.nextBoolean() ? "" : "east");
+            case 3 -> new Command.ForgetNode(id, incarnation);
+            default ->
+                    new Command.StartNode(
+                            id, incarnation, random.nextInt(9), new UUID(0, random.nextInt(2)));
+        };
+    }
+
+    /** Something that users ask for. */
+    static Command.Ticketed asked(Ticket ticket, SplittableRandom random) {
+        return switch (random.nextInt(3)) {
+            case 0 ->
+                    new Command.SetReplicas(
+                            ticket,
+                            random.nextInt(7) == 0
+                                    ? Replicas.EXPLICIT_THREE
+                                    : random.nextInt(2, 8));
+            case 1 -> new Command.ExpectHost(ticket, "H" + random.nextInt(9));
+            default -> new Command.RemoveNode(ticket, id(random));
+        };
+    }
+
+    private static String id(SplittableRandom random) {
+        return "n" + random.nextInt(4);
+    }
+}

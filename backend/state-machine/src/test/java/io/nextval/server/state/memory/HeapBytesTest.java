@@ -1,0 +1,188 @@
+package io.nextval.server.state.memory;
+
+import static io.nextval.server.state.Requests.call;
+import static io.nextval.server.state.Requests.createSequence;
+import static io.nextval.server.state.Requests.dropSequence;
+import static io.nextval.server.state.Requests.next;
+import static io.nextval.server.state.Requests.one;
+import static io.nextval.server.state.Requests.plain;
+import static io.nextval.server.state.Requests.readyGroup;
+import static io.nextval.server.state.Requests.register;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.command.Batch;
+import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Requests;
+import io.nextval.wire.Ticket;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntConsumer;
+
+/** What the state counts is at least what it takes of this JVM's heap, and not far above. */
+@Timeout(300)
+@Tag("thorough")
+@Isolated
+class HeapBytesTest {
+    /** Unpacked pages of accounts and the key table's segments, which HeapPlan counts as fixed. */
+    private static final long FIXED_BYTES = 5 << 20;
+
+    private static final long NOISE_BYTES = 1 << 20;
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private final GroupState state = readyGroup();
+    private long calls;
+
+    @Test
+    void sequencesThatShareNothing() {
+        one(state, new Command.RememberDrops());
+        assertCounted(
+                30_000,
+                NOISE_BYTES,
+                i -> {
+                    String name = "tenant_" + i;
+                    apply(
+                            createSequence(
+                                    ticket(),
+                                    name,
+                                    Requests.bounded(i, 1, 0, Long.MAX_VALUE, false)));
+                    apply(next(ticket(), name, 1));
+                    apply(new Command.CommentSequence(ticket(), "public", name, "€" + text(30)));
+                    apply(
+                            new Command.GrantOnSequence(
+                                    ticket(),
+                                    "public",
+                                    name,
+                                    false,
+                                    Privileges.USAGE,
+                                    List.of(1L, 2L, 3L)));
+                    apply(new Command.UseSequence(ticket(), "public", name, "database"));
+                });
+    }
+
+    @Test
+    void sequencesWithOneAccountEach() {
+        assertCounted(
+                30_000,
+                NOISE_BYTES,
+                i -> {
+                    apply(createSequence(ticket(), "s" + i, MemoryBudgetTest.WITH_ACCOUNTS));
+                    apply(numberFor("s" + i, "key"));
+                });
+    }
+
+    @Test
+    void keys() {
+        apply(createSequence(ticket(), "s", plain()));
+        assertCounted(400_000, NOISE_BYTES, i -> one(state, numberFor("s", "key " + i)));
+    }
+
+    @Test
+    void accountsWithLongKeysAndReasons() {
+        apply(createSequence(ticket(), "s", MemoryBudgetTest.WITH_ACCOUNTS));
+        assertCounted(
+                10_000,
+                FIXED_BYTES,
+                i -> {
+                    // One character outside Latin-1 doubles the size of an unpacked text.
+                    apply(numberFor("s", "€" + text(750)));
+                    apply(
+                            new Command.EndNumbers(
+                                    ticket(), "public", "s", List.of(i + 1L), "€" + text(750)));
+                });
+    }
+
+    @Test
+    void droppedNames() {
+        one(state, new Command.RememberDrops());
+        assertCounted(
+                30_000,
+                NOISE_BYTES,
+                i -> {
+                    String name = text(90);
+                    apply(createSequence(ticket(), name, Requests.cached()));
+                    apply(Requests.reserve(ticket(), name, 50, 60_000));
+                    apply(dropSequence(ticket(), name));
+                });
+    }
+
+    @Test
+    void clientsThatOnceHadManyAnswers() {
+        apply(createSequence(ticket(), "s", plain()));
+        assertCounted(
+                16_000,
+                NOISE_BYTES,
+                i -> {
+                    long client =
+                            ((Answer.Registered) one(state, register(100 + i))).registration();
+                    for (int call = 1; call <= 130; call++) {
+                        one(state, next(new Ticket(client, call, call < 130 ? 1 : call), "s", 1));
+                    }
+                });
+    }
+
+    private void assertCounted(int times, long uncountedMax, IntConsumer step) {
+        long before = heap();
+        for (int i = 0; i < times; i++) {
+            step.accept(i);
+        }
+        long real = heap() - before;
+        long counted = state.memory().usage().byKind().values().stream().mapToLong(b -> b).sum();
+        System.out.printf("%,d bytes counted, %,d on the heap%n", counted, real);
+        assertThat(real).isBetween(counted / 2, counted + uncountedMax);
+    }
+
+    /** Through the codec, so that no two commands share a string, as on a node. */
+    private void apply(Command command) {
+        byte[] entry = BatchCodec.encode(new Batch(0, List.of(command)));
+        assertThat(state.apply(BatchCodec.decode(ByteBuffer.wrap(entry))).get(0))
+                .isNotInstanceOf(Answer.Rejected.class);
+    }
+
+    private Ticket ticket() {
+        calls++;
+        return new Ticket(call(1).registration(), calls, calls);
+    }
+
+    private static Command numberFor(String sequence, String key) {
+        return new Command.NumberFor(0, false, "public", sequence, key, false);
+    }
+
+    private String text(int bytes) {
+        byte[] made = new byte[bytes];
+        random.nextBytes(made);
+        return Base64.getEncoder().encodeToString(made);
+    }
+
+    /**
+     * The use at the end of a collection, which excludes the buffer that this thread allocates
+     * next. The serial collector leaves some garbage in place at three of four full collections.
+     */
+    private static long heap() {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 4; i++) {
+            ManagementFactory.getMemoryMXBean().gc();
+            long used =
+                    ManagementFactory.getMemoryPoolMXBeans().stream()
+                            .filter(pool -> pool.getType() == MemoryType.HEAP)
+                            .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                            .sum();
+            least = Math.min(least, used);
+        }
+        return least;
+    }
+}

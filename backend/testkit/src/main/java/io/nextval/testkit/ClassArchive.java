@@ -1,0 +1,43 @@
+package io.nextval.testkit;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Has {@code nextval prepare} run in a distribution before the first test starts a node of it. */
+final class ClassArchive {
+    private static final long LIMIT_MINUTES = 4;
+
+    private ClassArchive() {}
+
+    /** The option for JVMs that are to use it; none for a version that has no such command. */
+    static List<String> options(Path distribution) {
+        Path archive =
+                distribution.resolve("lib/classes-" + System.getProperty("java.version") + ".jsa");
+        try {
+            prepare(distribution);
+            return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private static void prepare(Path distribution) throws IOException, InterruptedException {
+        ProcessBuilder builder =
+                new ProcessBuilder(distribution.resolve("bin/nextval").toString(), "prepare")
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        Leftovers.watch(process);
+        if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+}

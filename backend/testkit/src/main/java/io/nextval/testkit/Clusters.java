@@ -1,0 +1,130 @@
+package io.nextval.testkit;
+
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * JUnit extension that starts clusters and single servers for one test. After the test it kills
+ * what still runs, prints the end of each node's log if the test failed, and else deletes the data.
+ */
+public final class Clusters implements AfterEachCallback {
+    private static final int TAIL_LINES = 80;
+
+    private final List<Path> directories = new ArrayList<>();
+    private final List<TestCluster> clusters = new ArrayList<>();
+    private final List<NodeProcess> servers = new ArrayList<>();
+
+    /**
+     * Starts a cluster with nodes n1, n2, … and waits until every group is led. Settings are
+     * options of each node, {@code --key=value}, and of its JVM, which begin with anything else.
+     */
+    public TestCluster start(int size, String... settings) {
+        TestCluster cluster = prepare(size, settings);
+        cluster.start();
+        return cluster;
+    }
+
+    /** A cluster with nodes n1, n2, … of which none was started yet. */
+    public TestCluster prepare(int size, String... settings) {
+        Path directory = newDirectory();
+        List<NodeAddress> addresses =
+                IntStream.rangeClosed(1, size)
+                        .mapToObj(i -> NodeAddress.create("n" + i, directory))
+                        .toList();
+        return prepare(addresses, directory, settings);
+    }
+
+    /** A cluster of these nodes, which write their output into {@code directory} once started. */
+    public TestCluster prepare(List<NodeAddress> addresses, Path directory, String... settings) {
+        TestCluster cluster =
+                new TestCluster(Distribution.find(), addresses, directory, List.of(settings));
+        clusters.add(cluster);
+        return cluster;
+    }
+
+    /** Starts a single server with any arguments and does not wait for it. */
+    public NodeProcess launch(NodeAddress address, List<String> arguments, String... jvmOptions) {
+        return run(address, Distribution.find().command(List.of(jvmOptions), arguments));
+    }
+
+    private NodeProcess run(NodeAddress address, List<String> command) {
+        NodeProcess server = new NodeProcess(address, command, newDirectory());
+        servers.add(server);
+        server.start();
+        return server;
+    }
+
+    /** Starts a single server that must refuse to run, and waits for its end. */
+    public Refusal launchInVain(NodeAddress address, List<String> arguments) {
+        return refusal(launch(address, arguments));
+    }
+
+    /**
+     * The same as another user, who owns nothing and is in no group; only root can do that.
+     *
+     * @param as the user's number
+     */
+    public Refusal launchInVain(NodeAddress address, List<String> arguments, int as) {
+        List<String> command = new ArrayList<>(List.of("setpriv", "--clear-groups"));
+        command.addAll(List.of("--reuid", Integer.toString(as), "--regid", Integer.toString(as)));
+        command.addAll(Distribution.find().command(List.of(), arguments));
+        return refusal(run(address, command));
+    }
+
+    private static Refusal refusal(NodeProcess server) {
+        int code = server.awaitExit(Duration.ofSeconds(60));
+        return new Refusal(code, server.errors());
+    }
+
+    /** A new directory that is deleted after the test. */
+    public Path newDirectory() {
+        try {
+            Path directory = Files.createTempDirectory("nextval-test-");
+            directories.add(directory);
+            return directory;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        clusters.forEach(TestCluster::close);
+        servers.stream().filter(NodeProcess::alive).forEach(NodeProcess::kill);
+        if (context.getExecutionException().isPresent()) {
+            printLogs(context.getDisplayName());
+        } else {
+            directories.forEach(Clusters::delete);
+        }
+    }
+
+    private void printLogs(String test) {
+        System.out.println("=== " + test + " failed; data and logs are kept in " + directories);
+        Stream.concat(clusters.stream().flatMap(c -> c.nodes().stream()), servers.stream())
+                .forEach(node -> System.out.println(node.tail(TAIL_LINES)));
+    }
+
+    private static void delete(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** How a server that would not run ended. */
+    public record Refusal(int exitCode, String errors) {}
+}

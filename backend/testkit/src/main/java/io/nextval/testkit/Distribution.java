@@ -1,0 +1,177 @@
+package io.nextval.testkit;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Driver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/**
+ * The server distribution that the tests run: the directory in the system property {@code
+ * nextval.distribution}, else the one that the build left in this module's target directory.
+ */
+public final class Distribution {
+    private static final String PROPERTY = "nextval.distribution";
+    private static final String RELEASED = "nextval.released";
+
+    /** Quick to start and small, for three nodes and their test on two cores. */
+    private static final List<String> JVM_OPTIONS =
+            List.of(
+                    "-Xmx384m",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-Xshare:auto",
+                    "-Dnextval.warmUp=false");
+
+    private static @Nullable Distribution found;
+
+    private final Path directory;
+    private final List<String> classArchive;
+
+    private Distribution(Path directory) {
+        this.directory = directory;
+        this.classArchive = ClassArchive.options(directory);
+    }
+
+    /** The version that is tested. */
+    public static synchronized Distribution find() {
+        if (found == null) {
+            found = at(given());
+        }
+        return found;
+    }
+
+    /**
+     * The released versions: the directories in the system property {@code nextval.released},
+     * oldest first, separated by commas.
+     */
+    public static List<Distribution> releases() {
+        return releasedDirectories().map(Distribution::at).toList();
+    }
+
+    /** The oldest of the {@link #releases}, for tests of a node that lacks later features. */
+    public static Optional<Distribution> firstRelease() {
+        return releasedDirectories().findFirst().map(Distribution::at);
+    }
+
+    /** The newest of the {@link #releases}. */
+    public static Optional<Distribution> released() {
+        return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::at);
+    }
+
+    private static Stream<Path> releasedDirectories() {
+        return Stream.of(System.getProperty(RELEASED, "").split(",", -1))
+                .filter(directory -> !directory.isEmpty())
+                .map(Path::of);
+    }
+
+    private static Path given() {
+        String given = System.getProperty(PROPERTY, "");
+        return given.isEmpty() ? built() : Path.of(given);
+    }
+
+    private static Distribution at(Path directory) {
+        if (!Files.isDirectory(directory.resolve("lib"))) {
+            throw new IllegalStateException(
+                    directory + " has no lib directory; `mvn package` makes a distribution");
+        }
+        try {
+            return new Distribution(directory.toRealPath());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Its JDBC driver, loaded apart from the one that the tests use. */
+    public Driver driver() {
+        try {
+            URL[] jar = {jar("nextval-jdbc-").toUri().toURL()};
+            ClassLoader loader = new URLClassLoader(jar, ClassLoader.getPlatformClassLoader());
+            return ServiceLoader.load(Driver.class, loader).findFirst().orElseThrow();
+        } catch (MalformedURLException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Has nodes run as users' do, not as quick to start. */
+    public String[] shippedOptions() {
+        return new String[] {
+            "@" + directory.resolve("conf").resolve("server.jvm.options"),
+            "-XX:TieredStopAtLevel=4",
+            "-Dnextval.warmUp=true"
+        };
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    @Override
+    public String toString() {
+        return directory.toString();
+    }
+
+    /** The command that runs the server's main class with these arguments. */
+    List<String> command(List<String> systemProperties, List<String> arguments) {
+        List<String> options = new ArrayList<>(classArchive);
+        options.addAll(systemProperties);
+        List<String> command = java(options);
+        command.addAll(arguments);
+        return command;
+    }
+
+    private List<String> java(List<String> options) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JVM_OPTIONS);
+        command.addAll(options);
+        command.add("-cp");
+        // Its manifest names the other jars. Version 0.1.0 has the commands in the server jar.
+        command.add(findJar("nextval-cli-").orElseGet(() -> jar("nextval-server-")).toString());
+        command.add("io.nextval.server.Main");
+        return command;
+    }
+
+    private Path jar(String name) {
+        return findJar(name).orElseThrow();
+    }
+
+    private Optional<Path> findJar(String name) {
+        try (Stream<Path> jars = Files.list(directory.resolve("lib"))) {
+            return jars.filter(jar -> jar.getFileName().toString().startsWith(name)).findFirst();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Path built() {
+        for (Path target : List.of(Path.of("target"), Path.of("backend", "target"))) {
+            if (!Files.isDirectory(target)) {
+                continue;
+            }
+            try (Stream<Path> files = Files.list(target)) {
+                List<Path> found =
+                        files.filter(file -> file.getFileName().toString().startsWith("nextval-"))
+                                .filter(file -> Files.isDirectory(file.resolve("lib")))
+                                .sorted()
+                                .toList();
+                if (!found.isEmpty()) {
+                    return found.get(found.size() - 1);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return Path.of("target", "nextval");
+    }
+}

@@ -1,0 +1,148 @@
+package io.nextval.testkit;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Another address of a port, as behind a translation of addresses: passes on all bytes, or does
+ * with each answer as a test says.
+ */
+public final class PortForwarder implements AutoCloseable {
+    private final Target to;
+    private final Way back;
+    private final ServerSocket listener;
+    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private volatile boolean cut;
+
+    /** How what is said on a connection gets to the other side, until one of them leaves. */
+    @FunctionalInterface
+    private interface Way {
+        void pass(InputStream from, OutputStream to) throws IOException;
+    }
+
+    /** What becomes of an answer, which is given and returned without its length. */
+    @FunctionalInterface
+    public interface Answers {
+        /** Returns what is passed on, or null if the answer is lost. */
+        byte @Nullable [] pass(byte[] answer) throws IOException;
+    }
+
+    /** Opens the connection that the next client is passed on to. */
+    @FunctionalInterface
+    public interface Target {
+        Socket connect() throws IOException;
+    }
+
+    public PortForwarder(int to) throws IOException {
+        this(at(to));
+    }
+
+    /** Before several ports, as a load balancer. */
+    public PortForwarder(Target to) throws IOException {
+        this(to, InputStream::transferTo);
+    }
+
+    /** Before a port whose answers begin with their length in four bytes. */
+    public PortForwarder(int to, Answers answers) throws IOException {
+        this(at(to), (from, client) -> passEach(from, client, answers));
+    }
+
+    private PortForwarder(Target to, Way back) throws IOException {
+        this.to = to;
+        this.back = back;
+        this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        daemon(this::accept);
+    }
+
+    private static Target at(int port) {
+        return () -> new Socket(InetAddress.getLoopbackAddress(), port);
+    }
+
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /** Ends all connections, and as long as it is true also new ones as soon as they are opened. */
+    public void cut(boolean next) {
+        cut = next;
+        if (next) {
+            closeAll();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        closeAll();
+    }
+
+    private void closeAll() {
+        for (Socket socket : sockets) {
+            try {
+                socket.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        sockets.clear();
+    }
+
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                Socket client = listener.accept();
+                sockets.add(client);
+                if (cut) {
+                    client.close();
+                    continue;
+                }
+                Socket server = to.connect();
+                sockets.add(server);
+                daemon(() -> pass(client, server, InputStream::transferTo));
+                daemon(() -> pass(server, client, back));
+            } catch (IOException e) {
+                // the test has closed it, or the server is gone
+            }
+        }
+    }
+
+    private static void pass(Socket from, Socket to, Way way) {
+        try (from;
+                to) {
+            way.pass(from.getInputStream(), to.getOutputStream());
+        } catch (IOException e) {
+            // one of them left
+        }
+    }
+
+    private static void passEach(InputStream from, OutputStream to, Answers answers)
+            throws IOException {
+        DataInputStream in = new DataInputStream(from);
+        while (true) {
+            byte[] answer = new byte[in.readInt()];
+            in.readFully(answer);
+            byte[] passed = answers.pass(answer);
+            if (passed != null) {
+                ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + passed.length);
+                to.write(frame.putInt(passed.length).put(passed).array());
+            }
+        }
+    }
+
+    private static void daemon(Runnable task) {
+        Thread thread = new Thread(task, "port-forwarder");
+        thread.setDaemon(true);
+        thread.start();
+    }
+}

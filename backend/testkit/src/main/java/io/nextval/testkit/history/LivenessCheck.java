@@ -1,0 +1,98 @@
+package io.nextval.testkit.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Liveness: while a quorum is healthy, no sequence is silent for longer than the limit. Only the
+ * time in which at least one operation on that sequence was pending counts.
+ */
+final class LivenessCheck {
+    private final Operation[] byInvoke;
+    private final long[] answers;
+    private final long limitNanos;
+    private final Findings findings;
+    private long longestNanos;
+
+    private LivenessCheck(List<Operation> operations, long limitNanos, Findings findings) {
+        this.byInvoke = operations.toArray(new Operation[0]);
+        Arrays.sort(byInvoke, Comparator.comparingLong(Operation::invokeNanos));
+        this.answers =
+                operations.stream()
+                        .filter(operation -> operation.outcome() != Outcome.UNKNOWN)
+                        .mapToLong(Operation::returnNanos)
+                        .sorted()
+                        .toArray();
+        this.limitNanos = limitNanos;
+        this.findings = findings;
+    }
+
+    /** Checks each sequence, and returns the longest silence of any. */
+    static Duration run(History history, Duration limit, Findings findings) {
+        Map<String, List<Operation>> bySequence =
+                history.operations().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Operation::sequence, TreeMap::new, Collectors.toList()));
+        long longest = 0;
+        for (List<Operation> operations : bySequence.values()) {
+            LivenessCheck check = new LivenessCheck(operations, limit.toNanos(), findings);
+            history.healthy().forEach(check::run);
+            longest = Math.max(longest, check.longestNanos);
+        }
+        return Duration.ofNanos(longest);
+    }
+
+    private void run(HealthySpan span) {
+        int found = Arrays.binarySearch(answers, span.fromNanos());
+        int next = found < 0 ? -found - 1 : found;
+        long silentSince = span.fromNanos();
+        for (; next < answers.length && answers[next] <= span.untilNanos(); next++) {
+            checkSilence(silentSince, answers[next]);
+            silentSince = answers[next];
+        }
+        checkSilence(silentSince, span.untilNanos());
+    }
+
+    /** Scans the operations only for a silence that may exceed the limit or be the longest. */
+    private void checkSilence(long from, long until) {
+        if (until - from <= Math.min(limitNanos, longestNanos)) {
+            return;
+        }
+        long waited = 0;
+        long covered = from;
+        Operation waiting = null;
+        for (Operation operation : byInvoke) {
+            if (operation.invokeNanos() >= until) {
+                break;
+            }
+            long begin = Math.max(operation.invokeNanos(), covered);
+            long end = Math.min(operation.returnNanos(), until);
+            if (end > begin) {
+                waited += end - begin;
+                covered = end;
+                waiting = waiting == null ? operation : waiting;
+            }
+        }
+        longestNanos = Math.max(longestNanos, waited);
+        if (waited > limitNanos && waiting != null) {
+            findings.add(
+                    Violation.Kind.LIVENESS,
+                    "%s was silent for %.1f s from %s on, although a quorum was healthy"
+                            .formatted(
+                                    waiting.sequence(),
+                                    waited / 1e9,
+                                    Instant.now()
+                                            .minusNanos(System.nanoTime() - from)
+                                            .truncatedTo(ChronoUnit.MILLIS)),
+                    waiting);
+        }
+    }
+}

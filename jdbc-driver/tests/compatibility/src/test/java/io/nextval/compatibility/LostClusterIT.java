@@ -1,0 +1,78 @@
+package io.nextval.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+
+import org.apache.commons.dbcp2.BasicDataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+
+import javax.sql.DataSource;
+
+/** What the borrower of a pool learns when no node can be reached any more. */
+@Timeout(60)
+@Tag("thorough")
+final class LostClusterIT {
+    /** For how long HikariCP hands a connection out again without a look at it. */
+    private static final String TRUSTED = "com.zaxxer.hikari.aliveBypassWindowMs";
+
+    private TestNode node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = TestNode.start(folder);
+        System.setProperty(TRUSTED, "-1");
+    }
+
+    @AfterEach
+    void stop() {
+        System.clearProperty(TRUSTED);
+        node.close();
+    }
+
+    @Test
+    void hikariSaysWhoDoesNotAnswerWithinItsConnectionTimeout() throws SQLException {
+        HikariConfig config = new HikariConfig();
+        config.setJdbcUrl(node.url());
+        config.setConnectionTimeout(6_000);
+        try (HikariDataSource pool = new HikariDataSource(config)) {
+            SQLException failure = failure(pool);
+            assertThat(failure.getMessage()).contains("Connection is not available");
+            assertSaysWhy(failure.getCause());
+        }
+    }
+
+    @Test
+    void dbcp2SaysItWhenTheDriverHasTriedForLongEnough() throws SQLException {
+        try (BasicDataSource pool = new BasicDataSource()) {
+            pool.setUrl(node.url() + "?retryTimeout=3000");
+            assertSaysWhy(failure(pool));
+        }
+    }
+
+    /** Of the first who borrows when the node is gone. */
+    private SQLException failure(DataSource pool) throws SQLException {
+        pool.getConnection().close();
+        node.close();
+        return catchThrowableOfType(SQLException.class, pool::getConnection);
+    }
+
+    private void assertSaysWhy(@Nullable Throwable failure) {
+        assertThat(failure)
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("08001"))
+                .hasMessage(
+                        "cannot connect to any node: " + node.address() + " Connection refused");
+    }
+}
