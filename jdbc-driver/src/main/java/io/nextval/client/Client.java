@@ -80,7 +80,7 @@ public final class Client {
         }
         Frame reply = askAnyNode(new Compile(schema, sql, names), deadline);
         if (!(reply instanceof Program program)) {
-            throw Call.failure(reply);
+            throw RetryingCall.failure(reply);
         }
         List<SequenceHandle> handles = new ArrayList<>();
         for (SequenceRef sequence : program.sequences()) {
@@ -126,7 +126,7 @@ public final class Client {
         if (reply instanceof Result result) {
             return result;
         }
-        throw Call.failure(reply);
+        throw RetryingCall.failure(reply);
     }
 
     /**
@@ -140,7 +140,7 @@ public final class Client {
         if (System.nanoTime() - createEachFromNanos < 0) {
             return 0;
         }
-        Request request =
+        WriteRequest request =
                 new CommandRequest(Program.CATALOG_SLOT, schema, Execute.EACH, statements);
         Frame reply;
         try {
@@ -155,7 +155,7 @@ public final class Client {
             createEachFromNanos = System.nanoTime() + OLDER_NANOS;
             return 0;
         }
-        throw Call.failure(reply);
+        throw RetryingCall.failure(reply);
     }
 
     private static ClientException ofSeveral(ClientException e, int others) {
@@ -172,7 +172,7 @@ public final class Client {
             List<List<@Nullable Object>> parameters,
             Deadline deadline)
             throws ClientException {
-        List<Call> calls = new ArrayList<>();
+        List<RetryingCall> calls = new ArrayList<>();
         List<Result> results = new ArrayList<>();
         try {
             for (int i = 0; i < prepared.size(); i++) {
@@ -183,15 +183,16 @@ public final class Client {
                 }
                 PreparedProgram each = prepared.get(i);
                 Frame request = new Execute(-1, null, each.schema(), each.sql(), parameters.get(i));
-                Call call =
-                        new Call(cluster, cluster.groupOf(each.program().slot()), request, null);
+                RetryingCall call =
+                        new RetryingCall(
+                                cluster, cluster.groupOf(each.program().slot()), request, null);
                 calls.add(call);
                 call.begin(deadline);
             }
-            for (Call call : calls) {
+            for (RetryingCall call : calls) {
                 Frame reply = answer(call, SAME_NUMBER, deadline);
                 if (!(reply instanceof Result result)) {
-                    throw Call.failure(reply);
+                    throw RetryingCall.failure(reply);
                 }
                 results.add(result);
             }
@@ -200,7 +201,7 @@ public final class Client {
                 throw e;
             }
         } finally {
-            for (Call call : calls.subList(results.size(), calls.size())) {
+            for (RetryingCall call : calls.subList(results.size(), calls.size())) {
                 Frame unused = call.giveUp();
             }
         }
@@ -219,7 +220,7 @@ public final class Client {
         if (reply instanceof Result result) {
             return result;
         }
-        throw Call.failure(reply);
+        throw RetryingCall.failure(reply);
     }
 
     /**
@@ -236,7 +237,7 @@ public final class Client {
             return result.notices();
         }
         if (!(reply instanceof Granted granted)) {
-            throw Call.failure(reply);
+            throw RetryingCall.failure(reply);
         }
         sequence.learn(granted.sequenceId());
         return List.of();
@@ -248,7 +249,7 @@ public final class Client {
         try {
             Frame reply = askAnyNode(new Ping(), Deadline.after(timeoutNanos));
             if (!(reply instanceof Pong)) {
-                throw Call.failure(reply);
+                throw RetryingCall.failure(reply);
             }
             found = true;
         } finally {
@@ -297,8 +298,8 @@ public final class Client {
         cluster.close();
     }
 
-    private Frame once(Request request, Deadline deadline) throws ClientException {
-        TicketedCall call = new TicketedCall(cluster, request, System.currentTimeMillis());
+    private Frame once(WriteRequest request, Deadline deadline) throws ClientException {
+        ExactlyOnceCall call = new ExactlyOnceCall(cluster, request, System.currentTimeMillis());
         Frame reply = call.run(deadline);
         if (reply != null) {
             return reply;
@@ -339,10 +340,10 @@ public final class Client {
 
     private Frame ask(@Nullable GroupRoute group, Frame request, String outcome, Deadline deadline)
             throws ClientException {
-        return answer(new Call(cluster, group, request, null), outcome, deadline);
+        return answer(new RetryingCall(cluster, group, request, null), outcome, deadline);
     }
 
-    private static Frame answer(Call call, String outcome, Deadline deadline)
+    private static Frame answer(RetryingCall call, String outcome, Deadline deadline)
             throws ClientException {
         Frame reply = call.drive(deadline);
         if (reply == null) {

@@ -2,7 +2,10 @@ package io.nextval.client;
 
 /** The client's fixed limits. */
 public final class ClientLimits {
-    /** Longest time a call may be retried: half of the servers' ticket retention. */
+    /**
+     * Longest time a call may be retried: half the time for which servers keep an idle client
+     * session.
+     */
     public static final int RETRY_TIMEOUT_MILLIS_MAX = 300_000;
 
     /** Longest SQL text or parameter that is sent, in characters; the servers' own cap. */
@@ -17,10 +20,10 @@ public final class ClientLimits {
     /** Sequences that are kept per client although no program or statement uses them. */
     static final int SEQUENCES_MAX = 100_000;
 
-    /** Calls of one registration from its lowest unsettled one on. */
+    /** Outstanding calls of one client session, counted from the lowest unsettled one. */
     static final int OUTSTANDING_CALLS_MAX = 256;
 
-    /** How long a call waits for others of its registration before it takes a new one. */
+    /** How long a call waits for a free request id before it registers a new client session. */
     static final int TICKET_PATIENCE_MILLIS = 20;
 
     /** Requests in flight on one link; a power of two. */

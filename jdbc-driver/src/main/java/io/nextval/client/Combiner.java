@@ -8,63 +8,59 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Joins the callers that ask one sequence at the same time into one request, whose values they get
- * in arrival order. One request is in flight at a time; meanwhile newcomers gather.
+ * Combines concurrent requests for the next value of one sequence into a single request. Callers
+ * receive their values in arrival order. One request is in flight at a time, and new callers queue
+ * meanwhile. Thread-safe; called by {@link SequenceHandle} on the application's threads.
  *
- * <p>{@code head} is null when nothing is in flight; else a stack of the gathered waiters, latest
- * first, that ends in {@link #BUSY}. Who moves it from null has the <em>turn</em>, and passes it on
- * with the round: to whoever ends the round, by {@link #passOn}, which is called once for each; and
- * from there to a waiter that collects the next one, or back to null. So there is always somebody
- * with the turn while anybody waits, and never two. The plain fields belong to who has the turn.
+ * <p>{@code head} is null when no request is in flight. Otherwise it is a stack of the queued
+ * callers, latest first, that ends in {@link #BUSY}. The thread that changes it from null holds the
+ * <em>turn</em>. The turn travels with the batch to the thread that ends the batch, which calls
+ * {@link #passOn} exactly once. From there it goes to a caller that collects the next batch, or
+ * {@code head} returns to null. So exactly one thread holds the turn while any caller waits. The
+ * non-volatile fields and the delay policy belong to that thread.
  *
- * <p>Why the next round waits a moment: callers who have just got their values often ask again at
- * once. If those that gathered meanwhile went out first, the callers would fall into two halves
- * that wait for each other, and each would wait for two round trips. So one of the gathered (or the
- * first to ask again) collects: it yields the processor as long as newcomers keep coming and fewer
- * are there than took part in the last round. Nobody waits for company who was alone, and after a
- * wait that was in vain the next rounds go without.
+ * <p>If {@link BatchDelayPolicy} allows a delay, one of the queued callers (or the first to call
+ * again) collects the next batch: it yields the processor while new callers keep arriving and fewer
+ * are queued than expected.
  */
 final class Combiner {
-    /** Never woken, so it has no thread. */
+    /** The bottom of the stack. It is never woken, so it has no thread. */
     @SuppressWarnings("NullAway")
-    private static final Waiter BUSY = new Waiter(null, new Deadline());
+    private static final WaitingCaller BUSY = new WaitingCaller(null, new Deadline());
 
-    /** The collector stops when nobody came for so long. */
+    /** A delay ends when no caller has arrived for this long. */
     private static final long GAP_NANOS = 50_000;
 
-    /** The collector stops after so long, or after the time of a round trip if that is shorter. */
+    /** The longest delay. A delay is also limited to the duration of the last round trip. */
     private static final long WAIT_NANOS_MAX = 1_000_000;
 
-    /** Rounds without waiting after one that waited in vain. */
-    private static final int ROUNDS_WITHOUT = 8;
-
     private final SequenceHandle sequence;
-    private final AtomicReference<@Nullable Waiter> head = new AtomicReference<>();
-    private volatile int company = 1;
+    private final AtomicReference<@Nullable WaitingCaller> head = new AtomicReference<>();
+    private final BatchDelayPolicy delayPolicy = new BatchDelayPolicy();
+    private volatile int expectedCallers = 1;
     private volatile long endedNanos;
     private long sentNanos;
     private long waitNanosMax = WAIT_NANOS_MAX;
-    private int roundsWithout;
 
     Combiner(SequenceHandle sequence) {
         this.sequence = sequence;
     }
 
     long next(Deadline deadline) throws ClientException {
-        Waiter me = new Waiter(Thread.currentThread(), deadline);
+        WaitingCaller me = new WaitingCaller(Thread.currentThread(), deadline);
         while (true) {
-            Waiter latest = head.get();
-            if (latest == null && !hasCompany()) {
+            WaitingCaller latest = head.get();
+            if (latest == null && !expectsMoreCallers()) {
                 if (takeTurn()) {
-                    Round round = new Round(this, sequence);
-                    round.add(me);
+                    CombinedBatch batch = new CombinedBatch(this, sequence);
+                    batch.add(me);
                     sentNanos = System.nanoTime();
                     me.lead();
                     return me.await(sequence);
                 }
                 continue;
             }
-            Waiter below = latest == null ? BUSY : latest;
+            WaitingCaller below = latest == null ? BUSY : latest;
             me.next = below;
             me.depth = below.depth + 1;
             if (head.compareAndSet(latest, me)) {
@@ -76,76 +72,77 @@ final class Combiner {
         }
     }
 
-    /** False if somebody has it. */
+    /** Takes the turn; returns false if another thread holds it. */
     boolean takeTurn() {
         return head.compareAndSet(null, BUSY);
     }
 
-    /** Called by a waiter that has the turn: makes a round of all that gathered, and leads it. */
-    void collect(Waiter by) {
+    /** Forms a batch of all queued callers and starts it. The caller {@code by} holds the turn. */
+    void collect(WaitingCaller by) {
         if (!by.isCancelled()) {
-            awaitCompany();
+            delayForMoreCallers();
         }
-        Round round = take();
-        if (round == null) {
+        CombinedBatch batch = take();
+        if (batch == null) {
             return;
         }
         if (by.isSent()) {
             by.lead();
         } else {
             WakeList wakes = new WakeList();
-            round.start(null, wakes);
+            batch.start(null, wakes);
             wakes.wakeAll();
         }
     }
 
     /**
-     * Called when a round of {@code size} has ended. {@code reading} is the link whose reader the
-     * calling thread is, or null; on any other link the new round's leader is woken to read.
+     * Passes on the turn after a batch of {@code size} callers has ended. {@code reading} is the
+     * link that the calling thread is reading, or null. If the next batch uses another link, its
+     * leader is woken to read that link.
      */
     void passOn(int size, @Nullable Link reading, WakeList wakes) {
-        Waiter latest = head.get();
+        WaitingCaller latest = head.get();
         if (latest == null) {
-            throw new IllegalStateException("a round of " + sequence + " ended twice");
+            throw new IllegalStateException("a batch of " + sequence + " ended twice");
         }
         long now = System.nanoTime();
         endedNanos = now;
         waitNanosMax = Math.min(WAIT_NANOS_MAX, now - sentNanos);
-        company = size + latest.depth;
-        if (latest != BUSY && roundsWithout == 0) {
+        expectedCallers = size + latest.depth;
+        if (latest != BUSY && !delayPolicy.isSuspended()) {
             latest.lead();
             if (!latest.isCancelled() || !latest.takeLead()) {
                 wakes.addLast(latest.thread);
                 return;
             }
         }
-        roundsWithout = Math.max(0, roundsWithout - 1);
-        Round round = take();
-        if (round != null) {
-            round.start(reading, wakes);
+        delayPolicy.recordUndelayedBatch();
+        CombinedBatch batch = take();
+        if (batch != null) {
+            batch.start(reading, wakes);
         }
     }
 
-    /** Whether others are likely to ask in this moment too. */
-    private boolean hasCompany() {
-        return company > 1 && System.nanoTime() - endedNanos < WAIT_NANOS_MAX;
+    /** Returns whether other callers are likely to arrive in a moment. */
+    private boolean expectsMoreCallers() {
+        return expectedCallers > 1 && System.nanoTime() - endedNanos < WAIT_NANOS_MAX;
     }
 
     /**
-     * Yielding, not parking: the time is too short for a timer, and nobody may be there to wake.
+     * Yields instead of parking: the delay is too short for a timer, and there may be no other
+     * thread to unpark this one.
      */
     @SuppressWarnings("ThreadPriorityCheck")
-    private void awaitCompany() {
-        if (roundsWithout > 0) {
-            roundsWithout--;
+    private void delayForMoreCallers() {
+        int expected = expectedCallers;
+        if (!delayPolicy.shouldDelay(expected)) {
             return;
         }
-        int wanted = company;
         int before = depth();
         int seen = before;
         long start = System.nanoTime();
         long last = start;
-        while (seen < wanted) {
+        while (seen < expected) {
             Thread.yield();
             long now = System.nanoTime();
             int depth = depth();
@@ -156,18 +153,19 @@ final class Combiner {
                 break;
             }
         }
-        if (seen == before && seen < wanted) {
-            roundsWithout = ROUNDS_WITHOUT;
-        }
+        delayPolicy.recordDelay(expected, before, seen);
     }
 
     private int depth() {
-        Waiter latest = head.get();
+        WaitingCaller latest = head.get();
         return latest == null ? 0 : latest.depth;
     }
 
-    /** All that gathered, in arrival order; null if nobody did, and then the turn is given up. */
-    private @Nullable Round take() {
+    /**
+     * Takes all queued callers in arrival order. If there are none, releases the turn and returns
+     * null.
+     */
+    private @Nullable CombinedBatch take() {
         sentNanos = System.nanoTime();
         while (true) {
             if (head.get() == BUSY) {
@@ -176,24 +174,24 @@ final class Combiner {
                 }
                 continue;
             }
-            Round round = new Round(this, sequence);
-            Waiter arrived = inArrivalOrder(head.getAndSet(BUSY));
+            CombinedBatch batch = new CombinedBatch(this, sequence);
+            WaitingCaller arrived = inArrivalOrder(head.getAndSet(BUSY));
             while (arrived != null) {
-                Waiter after = arrived.next;
-                round.add(arrived);
+                WaitingCaller after = arrived.next;
+                batch.add(arrived);
                 arrived = after;
             }
-            if (round.size() > 0) {
-                return round;
+            if (batch.size() > 0) {
+                return batch;
             }
         }
     }
 
-    private static @Nullable Waiter inArrivalOrder(@Nullable Waiter latest) {
-        Waiter ordered = null;
-        Waiter rest = latest;
+    private static @Nullable WaitingCaller inArrivalOrder(@Nullable WaitingCaller latest) {
+        WaitingCaller ordered = null;
+        WaitingCaller rest = latest;
         while (rest != null && rest != BUSY) {
-            Waiter earlier = rest.next;
+            WaitingCaller earlier = rest.next;
             rest.next = ordered;
             ordered = rest;
             rest = earlier;

@@ -11,14 +11,14 @@ import java.util.List;
 
 /** Runs a command as text at the leader of the group that owns its slot. */
 record CommandRequest(int slot, String schema, String sql, List<@Nullable Object> parameters)
-        implements Request {
+        implements WriteRequest {
     @Override
     public Frame frame(int group, Ticket ticket) {
         return new Execute(group, ticket, schema, sql, parameters);
     }
 
     @Override
-    public boolean asksAgainAfter(Failure failure) {
+    public boolean shouldRetryAfter(Failure failure) {
         return false;
     }
 }

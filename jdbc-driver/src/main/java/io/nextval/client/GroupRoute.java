@@ -4,26 +4,24 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/**
- * What the client knows of one group: its members, who leads it, and its own registration there.
- */
+/** What the client knows of one group: its members, its leader, and the client's session. */
 final class GroupRoute {
     private final int number;
-    private final Registrations registrations;
+    private final ClientSessionManager sessions;
     private volatile List<Node> members = List.of();
     private volatile @Nullable Node leader;
 
     GroupRoute(Cluster cluster, int number) {
         this.number = number;
-        this.registrations = new Registrations(cluster, this);
+        this.sessions = new ClientSessionManager(cluster, this);
     }
 
     int number() {
         return number;
     }
 
-    Registrations registrations() {
-        return registrations;
+    ClientSessionManager sessions() {
+        return sessions;
     }
 
     List<Node> members() {

@@ -9,29 +9,30 @@ import io.nextval.wire.Ticket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for values of a sequence: by id once it is known, else by name. An id that is unknown to the
- * server was dropped; the name may have a new one.
+ * Requests values of a sequence: by id if the id is known, otherwise by name. If the server does
+ * not know the id, the sequence was dropped, and the request is retried by name in case it was
+ * recreated.
  */
-final class NextRequest implements Request {
+final class NextRequest implements WriteRequest {
     private static final String UNDEFINED = "42P01";
 
     private final SequenceHandle sequence;
-    private final @Nullable Round round;
+    private final @Nullable CombinedBatch batch;
     private final long count;
     private boolean byId;
     private boolean askedAgain;
 
-    /** A combined request of as many values as the round has callers when it is sent. */
-    NextRequest(SequenceHandle sequence, Round round) {
+    /** Creates a request for one value for each caller that the batch has when it is sent. */
+    NextRequest(SequenceHandle sequence, CombinedBatch batch) {
         this.sequence = sequence;
-        this.round = round;
+        this.batch = batch;
         this.count = 0;
     }
 
-    /** A request of its own, all or nothing. */
+    /** Creates an all-or-nothing request for {@code count} values. */
     NextRequest(SequenceHandle sequence, long count) {
         this.sequence = sequence;
-        this.round = null;
+        this.batch = null;
         this.count = count;
     }
 
@@ -42,8 +43,8 @@ final class NextRequest implements Request {
 
     @Override
     public Frame frame(int group, Ticket ticket) {
-        long wanted = round == null ? count : round.size();
-        boolean atomic = round == null;
+        long wanted = batch == null ? count : batch.size();
+        boolean atomic = batch == null;
         long id = sequence.id();
         byId = id != SequenceHandle.UNKNOWN;
         return byId
@@ -52,7 +53,7 @@ final class NextRequest implements Request {
     }
 
     @Override
-    public boolean asksAgainAfter(Failure failure) {
+    public boolean shouldRetryAfter(Failure failure) {
         if (!byId || askedAgain || !failure.sqlState().equals(UNDEFINED)) {
             return false;
         }

@@ -12,10 +12,10 @@ import io.nextval.wire.Ticket;
  * Asks for a block of a sequence, at the leader of the group that owns it; executed once, however
  * often it is sent.
  */
-record ReserveRequest(SequenceHandle sequence, long count) implements Request {
+record ReserveRequest(SequenceHandle sequence, long count) implements WriteRequest {
     /**
      * Reserves a block. Its time runs from here: the clocks are read before the request is sent for
-     * the first time, under whichever ticket that is.
+     * the first time, whatever its request id.
      *
      * @throws ClientException NV001 if there is no answer in time, or the server's error
      */
@@ -23,8 +23,8 @@ record ReserveRequest(SequenceHandle sequence, long count) implements Request {
             throws ClientException {
         long begunNanos = System.nanoTime();
         long begunMillis = System.currentTimeMillis();
-        TicketedCall call =
-                new TicketedCall(sequence.cluster(), new ReserveRequest(sequence, count), null);
+        ExactlyOnceCall call =
+                new ExactlyOnceCall(sequence.cluster(), new ReserveRequest(sequence, count), null);
         Frame reply = call.run(deadline);
         if (reply == null) {
             boolean unknown = call.outcomeUnknown();
@@ -38,7 +38,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements Request {
             BlockServer server = sequence.cluster().server(call.answeredBy());
             return new Reservation(reserved, begunNanos, begunMillis, server);
         }
-        throw Call.failure(reply);
+        throw RetryingCall.failure(reply);
     }
 
     @Override
@@ -52,7 +52,7 @@ record ReserveRequest(SequenceHandle sequence, long count) implements Request {
     }
 
     @Override
-    public boolean asksAgainAfter(Failure failure) {
+    public boolean shouldRetryAfter(Failure failure) {
         return false;
     }
 

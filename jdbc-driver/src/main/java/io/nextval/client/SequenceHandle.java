@@ -71,7 +71,7 @@ public final class SequenceHandle implements BlockSource {
 
     @Override
     public Granted draw(long count, Deadline deadline) throws ClientException {
-        TicketedCall call = new TicketedCall(cluster, new NextRequest(this, count), null);
+        ExactlyOnceCall call = new ExactlyOnceCall(cluster, new NextRequest(this, count), null);
         Frame reply = call.run(deadline);
         if (reply == null) {
             boolean unknown = call.outcomeUnknown();
@@ -82,7 +82,7 @@ public final class SequenceHandle implements BlockSource {
         }
         Granted granted = granted(reply);
         if (granted == null || granted.count() != count) {
-            throw Call.failure(reply);
+            throw RetryingCall.failure(reply);
         }
         drew(granted.sequenceId());
         return granted;
@@ -176,7 +176,7 @@ public final class SequenceHandle implements BlockSource {
                         + ClientException.PERHAPS_DRAWN);
     }
 
-    ClientException noAnswer(long timeoutNanos, TicketedCall call, boolean outcomeUnknown) {
+    ClientException noAnswer(long timeoutNanos, ExactlyOnceCall call, boolean outcomeUnknown) {
         ClientException refusal = call.refusal();
         return refusal != null && !outcomeUnknown
                 ? refusal

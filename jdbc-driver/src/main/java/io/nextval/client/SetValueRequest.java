@@ -6,7 +6,8 @@ import io.nextval.wire.SetValue;
 import io.nextval.wire.Ticket;
 
 /** Sets a sequence, at the leader of the group that owns it. */
-record SetValueRequest(SequenceHandle sequence, long value, boolean called) implements Request {
+record SetValueRequest(SequenceHandle sequence, long value, boolean called)
+        implements WriteRequest {
     @Override
     public int slot() {
         return sequence.slot();
@@ -18,7 +19,7 @@ record SetValueRequest(SequenceHandle sequence, long value, boolean called) impl
     }
 
     @Override
-    public boolean asksAgainAfter(Failure failure) {
+    public boolean shouldRetryAfter(Failure failure) {
         return false;
     }
 }

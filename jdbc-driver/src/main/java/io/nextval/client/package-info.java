@@ -1,20 +1,39 @@
 /**
- * The client behind the JDBC faces: which node to ask, tickets, combining and retry.
+ * The cluster client under the JDBC API: routing, request combining, retries and exactly-once
+ * execution.
  *
- * <p>{@link io.nextval.client.Clients#lease} gives a {@link io.nextval.client.Client} that all
- * connections of the JVM to one cluster share; it is thread-safe, and each of its calls blocks the
- * caller until there is an answer or its time is up. No call is ever given up because its thread
- * was interrupted: the interrupt stays pending and the caller gets its number.
+ * <p>{@link Clients#lease} returns the {@link Client} that all connections of the JVM to one
+ * cluster share. It is thread-safe, and each call blocks until it has a response or times out. An
+ * interrupt never aborts a call: the interrupt stays pending and the caller gets its value.
  *
- * <p>The way of one number: {@code SequenceHandle → Combiner → Round → TicketedCall → Call}, then
- * over a {@code Link} of {@link io.nextval.client.connection}, and back through {@code Round →
- * Waiter}. {@code Cluster} knows the nodes, the groups and their leaders; {@code Discovery} asks
- * for them. Which clients hand out reserved numbers together: {@code SharedBlocks →
- * ClusterComparison → ClusterIdentity}.
+ * <p>A request for the next value of a {@link SequenceHandle} passes through these layers, from top
+ * to bottom:
  *
- * <p>Dangerous to change: the states of {@code Waiter}, and which outcome of an attempt makes a
- * call uncertain in {@code Call}, for a retry under another ticket draws another number. Each has
- * its reasoning in place.
+ * <ol>
+ *   <li>{@code WaitingCaller} is one application thread that waits for one value. The sequence's
+ *       {@code Combiner} queues it.
+ *   <li>{@code CombinedBatch} is the callers that share one request. {@link BatchDelayPolicy}
+ *       decides whether a batch waits for more callers.
+ *   <li>{@code WriteRequest} says what to execute (next values, a block reservation, {@code setval}
+ *       or a command) and builds the frame.
+ *   <li>{@code ExactlyOnceCall} gives the request a request id ({@link io.nextval.wire.Ticket})
+ *       from a {@code ClientSession}, by which the server deduplicates retries. It takes a new id
+ *       only when the old one is known not to have been executed.
+ *   <li>{@code RetryingCall} sends that frame, unchanged, to one node after another until it gets a
+ *       definite response.
+ *   <li>{@link io.nextval.client.connection.Exchange} is one attempt on one connection.
+ * </ol>
+ *
+ * <p>Writes that are not combined start at layer 3. Queries need no request id and start at layer
+ * 5.
+ *
+ * <p>{@code Cluster} tracks the nodes, the groups and their leaders, and {@code Discovery} fetches
+ * that topology. {@code SharedBlocks}, {@code ClusterComparison} and {@code ClusterIdentity} decide
+ * which clients may share reserved values.
+ *
+ * <p>Take care when changing the states of {@code WaitingCaller}, or the rules by which {@code
+ * RetryingCall} treats an outcome as unknown: a retry with a different request id draws another
+ * value. Both classes document their invariants.
  */
 @NullMarked
 package io.nextval.client;

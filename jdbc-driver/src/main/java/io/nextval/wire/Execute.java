@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * Runs a statement as text: a command at its group's leader with a ticket, a query at any node with
- * group {@code -1} and no ticket. Parameters are null, Long, String, Boolean, and from version 2 on
- * BigDecimal, Double or Instant. Answered by {@link Result}, {@link Redirect} or {@link Failure}.
+ * Runs a statement as text: a command at its group's leader with a request id, a query at any node
+ * with group {@code -1} and no request id. Parameters are null, Long, String, Boolean, and from
+ * version 2 on BigDecimal, Double or Instant. Answered by {@link Result}, {@link Redirect} or
+ * {@link Failure}.
  *
  * @param timeZone the session's time zone as a {@link java.time.ZoneId}; from version 5 on it may
  *     be other than {@link #UTC}

@@ -6,7 +6,7 @@ public enum RedirectReason {
     NOT_LEADER,
     /** The slot belongs to another group: ask for the topology. */
     MOVED,
-    /** The group does not know the registration: register anew, send under a new ticket. */
+    /** The client session has expired: register a new one and retry with a new request id. */
     EXPIRED,
     /** This node leads but cannot serve yet: try again shortly. */
     NOT_READY

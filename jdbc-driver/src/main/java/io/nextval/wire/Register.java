@@ -3,7 +3,7 @@ package io.nextval.wire;
 import java.util.UUID;
 
 /**
- * Asks a group for a registration number; repeated unchanged while it is retried. Answered by
+ * Registers a client session with a group; repeated unchanged while it is retried. Answered by
  * {@link Registered}, {@link Redirect} or {@link Failure}.
  */
 public record Register(int group, UUID clientId) implements Frame {

@@ -1,6 +1,6 @@
 package io.nextval.wire;
 
-/** The registration number that tickets for the group carry. */
+/** The number of a new client session, which the request ids for its group carry. */
 public record Registered(long registration) implements Frame {
     @Override
     public int type() {

@@ -1,8 +1,8 @@
 package io.nextval.wire;
 
 /**
- * The identity of one allocation request: a retry carries the same registration and call, and gets
- * the same answer. Calls start at 1 in each registration; all calls below {@code answeredBelow} are
- * settled for the caller, so their answers may be forgotten.
+ * A request id. A retry carries the same client session ({@code registration}) and call number, and
+ * gets the same response. Call numbers start at 1 in each client session. The client has settled
+ * all calls below {@code answeredBelow}, so the group may discard their responses.
  */
 public record Ticket(long registration, long call, long answeredBelow) {}

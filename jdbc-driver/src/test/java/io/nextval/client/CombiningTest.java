@@ -220,13 +220,14 @@ class CombiningTest {
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
         Combiner combiner = orders.combiner();
         assertThat(combiner.takeTurn()).isTrue();
-        Round round = new Round(combiner, orders);
-        Waiter first = new Waiter(Thread.currentThread(), Deadline.after(1));
-        round.add(first);
+        CombinedBatch batch = new CombinedBatch(combiner, orders);
+        WaitingCaller first = new WaitingCaller(Thread.currentThread(), Deadline.after(1));
+        batch.add(first);
         assertThatThrownBy(() -> first.await(orders)).hasMessageContaining("outcome unknown");
-        Waiter second = new Waiter(Thread.currentThread(), Deadline.after(SECONDS_20));
-        round.add(second);
-        round.start(null, new WakeList());
+        WaitingCaller second =
+                new WaitingCaller(Thread.currentThread(), Deadline.after(SECONDS_20));
+        batch.add(second);
+        batch.start(null, new WakeList());
         assertThat(second.await(orders)).isEqualTo(3);
         assertThat(orders.next(SECONDS_20)).isEqualTo(4);
     }
@@ -238,11 +239,11 @@ class CombiningTest {
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
         Combiner combiner = orders.combiner();
         assertThat(combiner.takeTurn()).isTrue();
-        Round round = new Round(combiner, orders);
-        Waiter only = new Waiter(Thread.currentThread(), Deadline.after(1));
-        round.add(only);
+        CombinedBatch batch = new CombinedBatch(combiner, orders);
+        WaitingCaller only = new WaitingCaller(Thread.currentThread(), Deadline.after(1));
+        batch.add(only);
         assertThatThrownBy(() -> only.await(orders)).hasMessageContaining("outcome unknown");
-        round.start(null, new WakeList());
+        batch.start(null, new WakeList());
         assertThat(orders.next(SECONDS_20)).isEqualTo(3);
     }
 
@@ -257,18 +258,18 @@ class CombiningTest {
         SequenceHandle orders = sequence("orders");
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
         client.close(); // so that a round ends as soon as somebody leads it
-        AtomicReference<Waiter> arriving = new AtomicReference<>();
+        AtomicReference<WaitingCaller> arriving = new AtomicReference<>();
         AtomicInteger failed = new AtomicInteger();
         Thread caller = new Thread(() -> awaitEach(arriving, orders, failed));
         caller.start();
         for (int i = 1; i <= MOMENTS && caller.isAlive(); i++) {
             assertThat(orders.combiner().takeTurn()).isTrue();
-            Waiter waiter = new Waiter(caller, Deadline.after(SECONDS_20));
-            Round round = new Round(orders.combiner(), orders);
+            WaitingCaller waiter = new WaitingCaller(caller, Deadline.after(SECONDS_20));
+            CombinedBatch batch = new CombinedBatch(orders.combiner(), orders);
             WakeList wakes = new WakeList();
             arriving.set(waiter);
-            round.add(waiter);
-            round.start(null, wakes);
+            batch.add(waiter);
+            batch.start(null, wakes);
             wakes.wakeAll();
             while (failed.get() < i && caller.isAlive()) {
                 Thread.yield();
@@ -281,9 +282,11 @@ class CombiningTest {
     /** Ends early if one of them fails for another reason than that the client is closed. */
     @SuppressWarnings("ThreadPriorityCheck")
     private static void awaitEach(
-            AtomicReference<Waiter> arriving, SequenceHandle sequence, AtomicInteger failed) {
+            AtomicReference<WaitingCaller> arriving,
+            SequenceHandle sequence,
+            AtomicInteger failed) {
         while (failed.get() < MOMENTS) {
-            Waiter waiter = arriving.getAndSet(null);
+            WaitingCaller waiter = arriving.getAndSet(null);
             if (waiter != null) {
                 assertThatThrownBy(() -> waiter.await(sequence)).hasMessageContaining("closed");
                 failed.incrementAndGet();

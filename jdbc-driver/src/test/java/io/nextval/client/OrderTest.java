@@ -44,9 +44,9 @@ class OrderTest {
     }
 
     /** An order that was given so long ago by the wall clock, and only now by the other one. */
-    private TicketedCall order(int minutesAgo) {
+    private ExactlyOnceCall order(int minutesAgo) {
         long begunMillis = System.currentTimeMillis() - TimeUnit.MINUTES.toMillis(minutesAgo);
-        return new TicketedCall(
+        return new ExactlyOnceCall(
                 orders.cluster(), new SetValueRequest(orders, 7, true), begunMillis);
     }
 

@@ -437,7 +437,7 @@ class RetryTest {
 
     /** Whether so many threads of this class's pool wait inside the client. */
     private static boolean reading(int count) {
-        String waiter = Waiter.class.getName();
+        String waiter = WaitingCaller.class.getName();
         return Thread.getAllStackTraces().values().stream()
                         .filter(
                                 stack ->

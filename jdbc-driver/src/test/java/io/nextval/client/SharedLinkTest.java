@@ -64,9 +64,9 @@ class SharedLinkTest {
         cluster.close();
     }
 
-    private Call call(Frame request) {
+    private RetryingCall call(Frame request) {
         Cluster known = orders.cluster();
-        return new Call(known, known.groupOf(orders.slot()), request, null);
+        return new RetryingCall(known, known.groupOf(orders.slot()), request, null);
     }
 
     private static boolean isSomebodyIn(Class<?> type, String method) {
@@ -80,17 +80,17 @@ class SharedLinkTest {
 
     @Test
     void aCallIsGivenUpThoughAnotherThreadIsJustAboutToSendIt() throws Exception {
-        Call call = call(new Ping());
+        RetryingCall call = call(new Ping());
         Exchange offered = requireNonNull(call.offer(Thread.currentThread()));
         Future<Frame> late = threads.submit(call::giveUp);
-        await().until(() -> isSomebodyIn(Call.class, "giveUp"));
+        await().until(() -> isSomebodyIn(RetryingCall.class, "giveUp"));
         assertThat(link.start(offered, null)).isTrue();
         assertThat(late.get(10, TimeUnit.SECONDS)).isNull();
     }
 
     @Test
     void aRedirectThatComesInTheLastMomentIsNoAnswer() {
-        Call call = call(new Next(1, new Ticket(99, 1, 1), 1, 1, false));
+        RetryingCall call = call(new Next(1, new Ticket(99, 1, 1), 1, 1, false));
         Exchange offered = requireNonNull(call.offer(Thread.currentThread()));
         assertThat(link.start(offered, null)).isTrue();
         link.await(offered, System.nanoTime() + SECONDS_20);

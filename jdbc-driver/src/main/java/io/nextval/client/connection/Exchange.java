@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * One request on its way over one link. It ends once: with a reply, or lost with its link. Whoever
- * takes it out of the link's table ends it, so a late reply cannot reach one that was given up.
+ * One attempt to send a request over one {@link Link}. An exchange ends exactly once, with a reply
+ * or with the loss of its link. The thread that removes it from the link's table ends it, so a late
+ * reply cannot reach an abandoned exchange.
  */
 public final class Exchange {
     /** Hands out the values of an answer at once, on the thread that reads the link. */

@@ -6,8 +6,8 @@ import io.nextval.wire.Next;
 public enum PlanKind {
     /** With {@link Next} frames, one run of values for each sequence. */
     SEQUENCE,
-    /** As text with a ticket, at the leader of the group that owns the plan's slot. */
+    /** As text with a request id, at the leader of the group that owns the plan's slot. */
     COMMAND,
-    /** As text without a ticket, at any node. */
+    /** As text without a request id, at any node. */
     QUERY
 }

@@ -7,9 +7,9 @@ import io.nextval.wire.SetValue;
 public enum ProgramKind {
     /** By itself, row by row; sequences answer {@link Next} and {@link SetValue}. */
     ROWS,
-    /** As text with a ticket, at the leader of the group that owns the program's slot. */
+    /** As text with a request id, at the leader of the group that owns the program's slot. */
     COMMAND,
-    /** As text without a ticket, at any node. */
+    /** As text without a request id, at any node. */
     QUERY,
     /** By itself: the actions change its session. */
     SESSION

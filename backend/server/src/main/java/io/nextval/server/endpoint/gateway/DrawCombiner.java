@@ -1,5 +1,6 @@
 package io.nextval.server.endpoint.gateway;
 
+import io.nextval.client.BatchDelayPolicy;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.SequenceHandle;
@@ -18,32 +19,34 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Draws single numbers for many sessions: those that ask for one sequence at the same time share a
- * request and a thread, and get their numbers in the order in which they came. Any thread; whoever
- * asks is not kept waiting.
+ * Combines concurrent single-value draws of many sessions. Draws from the same sequence share one
+ * request and one thread, and receive their values in arrival order. Thread-safe; {@link Gateway}
+ * calls {@link #add}, which never waits for a request.
  *
- * <p>While a request for a sequence is under way, its {@code gathering} list is in the map, and who
- * comes joins it. The thread that ends a request takes the list and sends the next, until nobody
- * has joined. So there is one thread for each sequence that is drawn from, however many ask.
- *
- * <p>Sessions that have just got a number often ask for the next at once. So that thread waits a
- * moment for as many as there were, as the driver does for its own callers: else they fall into
- * groups that wait for each other, and each costs the log an entry. Nobody waits for company who
- * was alone, and after a wait that was in vain the next rounds go without.
+ * <p>While a request for a sequence is in flight, {@code queues} has an entry for the sequence, and
+ * new draws join that queue. The thread that completes a request takes the queue and sends the next
+ * request, until the queue is empty. So there is one thread for each active sequence, however many
+ * sessions draw from it. Between requests the thread may wait briefly for more draws, as {@link
+ * BatchDelayPolicy} decides.
  */
 final class DrawCombiner {
-    /** Whoever came just before the time of all others was up has a try, too. */
-    private static final long TRY_NANOS_MIN = 1_000_000_000L;
+    /**
+     * The minimum timeout of a request, so that a draw gets an attempt even if the older draws of
+     * its batch are about to time out.
+     */
+    private static final long TIMEOUT_NANOS_MIN = 1_000_000_000L;
 
-    /** How long is waited at a time, how often without anybody coming, and how often at all. */
+    /** The length of one pause of a delay. */
     private static final long PAUSE_NANOS = 50_000;
 
-    private static final int PAUSES_ALONE_MAX = 20;
+    /** A delay ends after this many consecutive pauses in which no draw arrived. */
+    private static final int IDLE_PAUSES_MAX = 20;
+
+    /** A delay ends after this many pauses in total. */
     private static final int PAUSES_MAX = 40;
-    private static final int ROUNDS_WITHOUT = 8;
 
     private final Executor threads;
-    private final Map<SequenceHandle, List<PendingDraw>> gathering = new HashMap<>();
+    private final Map<SequenceHandle, List<PendingDraw>> queues = new HashMap<>();
 
     DrawCombiner(Executor threads) {
         this.threads = threads;
@@ -51,22 +54,22 @@ final class DrawCombiner {
 
     void add(PendingDraw draw) {
         SequenceHandle sequence = draw.sequence();
-        synchronized (gathering) {
-            List<PendingDraw> others = gathering.get(sequence);
-            if (others != null) {
-                others.add(draw);
+        synchronized (queues) {
+            List<PendingDraw> queue = queues.get(sequence);
+            if (queue != null) {
+                queue.add(draw);
                 return;
             }
-            gathering.put(sequence, new ArrayList<>());
+            queues.put(sequence, new ArrayList<>());
         }
         try {
             threads.execute(() -> drawAll(sequence, List.of(draw)));
         } catch (RejectedExecutionException e) {
             List<PendingDraw> all = new ArrayList<>(List.of(draw));
-            synchronized (gathering) {
-                List<PendingDraw> others = gathering.remove(sequence);
-                if (others != null) {
-                    all.addAll(others);
+            synchronized (queues) {
+                List<PendingDraw> queue = queues.remove(sequence);
+                if (queue != null) {
+                    all.addAll(queue);
                 }
             }
             fail(all, Gateway.busy());
@@ -75,7 +78,7 @@ final class DrawCombiner {
 
     private void drawAll(SequenceHandle sequence, List<PendingDraw> first) {
         List<PendingDraw> waiting = first;
-        int roundsWithout = 0;
+        BatchDelayPolicy delayPolicy = new BatchDelayPolicy();
         while (waiting != null) {
             try {
                 draw(sequence, waiting);
@@ -85,45 +88,48 @@ final class DrawCombiner {
                         new ClientException(
                                 SqlState.INTERNAL_ERROR, Retry.UNKNOWN, "internal error: " + e));
             }
-            if (roundsWithout > 0) {
-                roundsWithout--;
-            } else if (!hasCompany(sequence, waiting.size())) {
-                roundsWithout = ROUNDS_WITHOUT;
-            }
-            synchronized (gathering) {
-                waiting = gathering.get(sequence);
+            delayForMoreDraws(sequence, waiting.size(), delayPolicy);
+            synchronized (queues) {
+                waiting = queues.get(sequence);
                 if (waiting == null || waiting.isEmpty()) {
-                    gathering.remove(sequence);
+                    queues.remove(sequence);
                     waiting = null;
                 } else {
-                    gathering.put(sequence, new ArrayList<>());
+                    queues.put(sequence, new ArrayList<>());
                 }
             }
         }
     }
 
-    /** Waits until about as many have come as there were in the last round; false if in vain. */
-    private boolean hasCompany(SequenceHandle sequence, int served) {
-        int before = gathered(sequence);
-        int wanted = served + before;
+    /**
+     * Waits briefly for the {@code served} sessions of the last batch to draw again, if the policy
+     * allows a delay.
+     */
+    private void delayForMoreDraws(
+            SequenceHandle sequence, int served, BatchDelayPolicy delayPolicy) {
+        int before = queued(sequence);
+        int expected = served + before;
+        if (!delayPolicy.shouldDelay(expected)) {
+            return;
+        }
         int seen = before;
-        int alone = 0;
-        for (int i = 0; wanted > 1 && seen < wanted && i < PAUSES_MAX; i++) {
+        int idlePauses = 0;
+        for (int i = 0; seen < expected && i < PAUSES_MAX; i++) {
             LockSupport.parkNanos(this, PAUSE_NANOS);
-            int now = gathered(sequence);
-            alone = now == seen ? alone + 1 : 0;
+            int now = queued(sequence);
+            idlePauses = now == seen ? idlePauses + 1 : 0;
             seen = now;
-            if (alone == PAUSES_ALONE_MAX) {
+            if (idlePauses == IDLE_PAUSES_MAX) {
                 break;
             }
         }
-        return wanted == 1 || seen > before;
+        delayPolicy.recordDelay(expected, before, seen);
     }
 
-    private int gathered(SequenceHandle sequence) {
-        synchronized (gathering) {
-            List<PendingDraw> others = gathering.get(sequence);
-            return others == null ? 0 : others.size();
+    private int queued(SequenceHandle sequence) {
+        synchronized (queues) {
+            List<PendingDraw> queue = queues.get(sequence);
+            return queue == null ? 0 : queue.size();
         }
     }
 
@@ -143,27 +149,28 @@ final class DrawCombiner {
             return;
         }
         if (failure.sqlState().equals(SqlState.SEQUENCE_EXHAUSTED)) {
-            waiting.forEach(DrawCombiner::drawOne); // it was all or none, so there may be some left
+            // The combined request is all or nothing, so some values may remain.
+            waiting.forEach(DrawCombiner::drawOne);
             return;
         }
-        boolean inTime = failure.retry() == Retry.SAFE && waiting.get(0).leftNanos() <= 0;
-        List<PendingDraw> again = new ArrayList<>();
+        boolean canRetry = failure.retry() == Retry.SAFE && waiting.get(0).leftNanos() <= 0;
+        List<PendingDraw> retries = new ArrayList<>();
         for (PendingDraw draw : waiting) {
-            if (inTime && draw.leftNanos() > 0) {
-                again.add(draw);
+            if (canRetry && draw.leftNanos() > 0) {
+                retries.add(draw);
             } else {
                 draw.fail(new ClientException(failure));
             }
         }
-        if (!again.isEmpty()) {
-            draw(sequence, again);
+        if (!retries.isEmpty()) {
+            draw(sequence, retries);
         }
     }
 
     private static @Nullable ClientException drawTogether(
             SequenceHandle sequence, List<PendingDraw> waiting) {
         try {
-            long nanos = Math.max(TRY_NANOS_MIN, waiting.get(0).leftNanos());
+            long nanos = Math.max(TIMEOUT_NANOS_MIN, waiting.get(0).leftNanos());
             Granted granted = sequence.next(waiting.size(), Deadline.after(nanos));
             for (int i = 0; i < waiting.size(); i++) {
                 waiting.get(i).complete(granted.value(i));
@@ -176,7 +183,7 @@ final class DrawCombiner {
 
     private static void drawOne(PendingDraw draw) {
         try {
-            long nanos = Math.max(TRY_NANOS_MIN, draw.leftNanos());
+            long nanos = Math.max(TIMEOUT_NANOS_MIN, draw.leftNanos());
             draw.complete(draw.sequence().next(Deadline.after(nanos)));
         } catch (ClientException e) {
             draw.fail(e);

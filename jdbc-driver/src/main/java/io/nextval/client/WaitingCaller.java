@@ -9,19 +9,20 @@ import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One caller that waits for one value of a sequence.
+ * An application thread that waits in a {@link Combiner} for one value of a sequence. Only that
+ * thread calls {@link #await}; other threads complete, fail or promote the caller.
  *
- * <p>States: GATHERED → SENT → DONE or FAILED is the way of a call. A caller whose time is up moves
- * itself from GATHERED to CANCELLED (nothing was asked for it) or from SENT to ABANDONED (a number
- * may be lost). All moves are compare-and-set, so a value is either returned or known to be lost,
- * never both.
+ * <p>The normal states are QUEUED → SENT → DONE or FAILED. A caller that times out moves itself
+ * from QUEUED to CANCELLED (no value was requested for it) or from SENT to ABANDONED (a value may
+ * be lost). Every transition is a compare-and-set, so a value is either returned or known to be
+ * lost, never both.
  *
- * <p>One waiter of a round, at first the earliest, leads it: it drives the round's request. The
- * flag {@code leads} is set by whoever passes the lead, and taken by exactly one: by the waiter
- * itself, or by a passer who sees that this waiter has left.
+ * <p>One caller of a batch, initially the earliest, is its leader and drives the request. The
+ * thread that passes the lead sets the flag {@code leads}. Exactly one thread takes the flag: the
+ * caller itself, or the passing thread if it sees that the caller has timed out.
  */
-final class Waiter {
-    static final int GATHERED = 0;
+final class WaitingCaller {
+    static final int QUEUED = 0;
     static final int SENT = 1;
     static final int DONE = 2;
     static final int FAILED = 3;
@@ -34,8 +35,8 @@ final class Waiter {
     static {
         try {
             MethodHandles.Lookup lookup = MethodHandles.lookup();
-            STATE = lookup.findVarHandle(Waiter.class, "state", int.class);
-            LEADS = lookup.findVarHandle(Waiter.class, "leads", boolean.class);
+            STATE = lookup.findVarHandle(WaitingCaller.class, "state", int.class);
+            LEADS = lookup.findVarHandle(WaitingCaller.class, "leads", boolean.class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
@@ -45,21 +46,21 @@ final class Waiter {
     final long timeoutNanos;
     final Deadline deadline;
 
-    /** Towards earlier arrivals while gathered, towards later ones once in a round. */
-    @Nullable Waiter next;
+    /** The previous arrival while this caller is queued; the next arrival once it is in a batch. */
+    @Nullable WaitingCaller next;
 
-    /** How many had gathered with this one; set before it is pushed. */
+    /** The number of queued callers including this one; set before the caller is pushed. */
     int depth;
 
     /** Set before the state becomes SENT; only read after. */
-    private @Nullable Round round;
+    private @Nullable CombinedBatch batch;
 
     private volatile int state;
     private volatile boolean leads;
     private long value;
     private @Nullable ClientException failure;
 
-    Waiter(Thread thread, Deadline deadline) {
+    WaitingCaller(Thread thread, Deadline deadline) {
         this.thread = thread;
         this.timeoutNanos = deadline.timeoutNanos();
         this.deadline = deadline;
@@ -74,15 +75,15 @@ final class Waiter {
         return state == SENT;
     }
 
-    /** Whether its time was up after it had joined a round. */
-    boolean hasLeft() {
+    /** Returns whether the caller timed out after it had joined a batch. */
+    boolean isAbandoned() {
         return state == ABANDONED;
     }
 
-    /** Joins the round, unless the caller has left already. */
-    boolean join(Round joined) {
-        round = joined;
-        return state == SENT || move(GATHERED, SENT);
+    /** Joins the batch; returns false if the caller has already timed out. */
+    boolean join(CombinedBatch joined) {
+        batch = joined;
+        return state == SENT || move(QUEUED, SENT);
     }
 
     void lead() {
@@ -93,7 +94,9 @@ final class Waiter {
         return leads && (boolean) LEADS.getAndSet(this, false);
     }
 
-    /** The value is plain: it is published by the state, and read only in state DONE. */
+    /**
+     * Delivers the value. The write of the state publishes it, and it is read only in state DONE.
+     */
     void complete(long granted) {
         value = granted;
         move(SENT, DONE);
@@ -104,7 +107,7 @@ final class Waiter {
         move(SENT, FAILED);
     }
 
-    /** Waits for the value; called by the waiter's own thread only. */
+    /** Waits for the value. Only the caller's own thread may call this method. */
     long await(SequenceHandle sequence) throws ClientException {
         boolean interrupted = false;
         try {
@@ -124,7 +127,7 @@ final class Waiter {
                 if (nanos > 0) {
                     LockSupport.parkNanos(sequence, nanos);
                     interrupted |= Thread.interrupted();
-                } else if (move(GATHERED, CANCELLED)) {
+                } else if (move(QUEUED, CANCELLED)) {
                     if (takeLead()) {
                         sequence.combiner().collect(this);
                     }
@@ -132,7 +135,7 @@ final class Waiter {
                             timeoutNanos, "earlier calls still wait for theirs", false);
                 } else if (move(SENT, ABANDONED)) {
                     throw takeLead()
-                            ? requireNonNull(round).left(this)
+                            ? requireNonNull(batch).leaderTimedOut(this)
                             : sequence.noAnswer(timeoutNanos, "no reply yet", true);
                 }
             }
@@ -144,17 +147,17 @@ final class Waiter {
     }
 
     /**
-     * Does what the lead was given for, which the state tells only after it was taken: before, it
-     * may have joined a round in between.
+     * Collects a batch or drives one, depending on the state. The state must be read after the lead
+     * was taken, because the caller may join a batch until then.
      */
     private void useLead(SequenceHandle sequence) throws ClientException {
-        if (state == GATHERED) {
+        if (state == QUEUED) {
             sequence.combiner().collect(this);
             return;
         }
-        Round led = requireNonNull(round);
+        CombinedBatch led = requireNonNull(batch);
         if (!led.drive(this) && move(SENT, ABANDONED)) {
-            throw led.left(this);
+            throw led.leaderTimedOut(this);
         }
     }
 

@@ -12,33 +12,34 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The client's registration at one group: asked for at first use, and anew when it has expired or
- * when all its calls are out. Those that are out keep theirs.
+ * Holds the current {@link ClientSession} with one group. It registers a session on first use, and
+ * a new one when the session has expired or has no free request ids. Outstanding calls keep their
+ * old session. Thread-safe.
  */
-final class Registrations {
+final class ClientSessionManager {
     private final Cluster cluster;
     private final GroupRoute group;
     private final ReentrantLock registering = new ReentrantLock();
-    private final AtomicReference<@Nullable Registration> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable ClientSession> current = new AtomicReference<>();
     private volatile String reason = "";
 
-    Registrations(Cluster cluster, GroupRoute group) {
+    ClientSessionManager(Cluster cluster, GroupRoute group) {
         this.cluster = cluster;
         this.group = group;
     }
 
-    @Nullable Registration current() {
+    @Nullable ClientSession current() {
         return current.get();
     }
 
-    /** Why there is none. */
+    /** Returns why the last attempt to register a session got no response. */
     String reason() {
         return reason;
     }
 
-    /** The current registration; null when the time is up. */
-    @Nullable Registration get(Deadline deadline) throws ClientException {
-        Registration known = current.get();
+    /** Returns the current session, registering one if necessary; null on timeout. */
+    @Nullable ClientSession get(Deadline deadline) throws ClientException {
+        ClientSession known = current.get();
         if (known != null) {
             return known;
         }
@@ -53,14 +54,14 @@ final class Registrations {
         }
     }
 
-    /** No more calls under this one. */
-    void leave(Registration registration) {
-        current.compareAndSet(registration, null);
+    /** Stops using the session for new calls. */
+    void retire(ClientSession session) {
+        current.compareAndSet(session, null);
     }
 
-    private @Nullable Registration register(Deadline deadline) throws ClientException {
+    private @Nullable ClientSession register(Deadline deadline) throws ClientException {
         Register request = new Register(group.number(), UUID.randomUUID());
-        Call call = new Call(cluster, group, request, null);
+        RetryingCall call = new RetryingCall(cluster, group, request, null);
         Frame reply = call.drive(deadline);
         if (reply == null) {
             Frame late = call.giveUp();
@@ -71,10 +72,10 @@ final class Registrations {
             reply = late;
         }
         if (reply instanceof Registered registered) {
-            Registration fresh = new Registration(registered.registration());
+            ClientSession fresh = new ClientSession(registered.registration());
             current.set(fresh);
             return fresh;
         }
-        throw Call.failure(reply);
+        throw RetryingCall.failure(reply);
     }
 }

@@ -13,55 +13,61 @@ import io.nextval.wire.Ticket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is executed once, however often it is sent: it has a ticket for each group and
- * registration it is tried with. Driven by one thread at a time; another may go on where the last
- * one left off.
+ * Executes a {@link WriteRequest} exactly once, however often it is sent. The call takes a request
+ * id ({@link Ticket}) for each group and client session that it tries, and sends the frame through
+ * a {@link RetryingCall}. One thread drives it at a time; another thread may continue where the
+ * last one stopped.
  *
- * <p>Why a new ticket is safe after EXPIRED: a group forgets a registration only when it was idle
- * for longer than any call is retried, so a call that meets an unknown registration was not
- * executed under it. After MOVED the slot's former owner has refused it for good.
+ * <p>A new request id is safe after EXPIRED because a group expires a client session only after it
+ * has been idle for longer than any call is retried. A call that finds its session expired was
+ * therefore not executed in that session. A new request id is safe after MOVED because the slot's
+ * former owner has rejected the request permanently.
  *
- * <p>That time is told by a clock which stands still while the client's machine is suspended. So
- * for orders, which would do harm if they were executed twice, the wall clock is asked too.
+ * <p>The retry time is measured by a monotonic clock, which stops while the client's machine is
+ * suspended. For commands, which would do harm if they were executed twice, the wall clock is
+ * checked as well.
  */
-final class TicketedCall {
+final class ExactlyOnceCall {
     private final Cluster cluster;
-    private final Request request;
-    private final @Nullable Round round;
+    private final WriteRequest request;
+    private final @Nullable CombinedBatch batch;
     private final long begunMillis;
     private final Backoff backoff = new Backoff();
-    private @Nullable Registration registration;
+    private @Nullable ClientSession session;
     private @Nullable Ticket ticket;
     private @Nullable GroupRoute group;
-    private @Nullable Call call;
+    private @Nullable RetryingCall call;
     private @Nullable Peer answeredBy;
     private String reason = "";
 
-    /** Asks for numbers: if that were executed twice, some would be lost, and nothing else. */
-    TicketedCall(Cluster cluster, Request request, @Nullable Round round) {
-        this(cluster, request, round, Long.MAX_VALUE);
+    /** Creates a call that requests values. Executing it twice would only lose values. */
+    ExactlyOnceCall(Cluster cluster, WriteRequest request, @Nullable CombinedBatch batch) {
+        this(cluster, request, batch, Long.MAX_VALUE);
     }
 
-    /** An order, given at {@code begunMillis} by the wall clock. */
-    TicketedCall(Cluster cluster, Request request, long begunMillis) {
+    /** Creates a call for a command that began at the wall-clock time {@code begunMillis}. */
+    ExactlyOnceCall(Cluster cluster, WriteRequest request, long begunMillis) {
         this(cluster, request, null, begunMillis);
     }
 
-    private TicketedCall(
-            Cluster cluster, Request request, @Nullable Round round, long begunMillis) {
+    private ExactlyOnceCall(
+            Cluster cluster,
+            WriteRequest request,
+            @Nullable CombinedBatch batch,
+            long begunMillis) {
         this.cluster = cluster;
         this.request = request;
-        this.round = round;
+        this.batch = batch;
         this.begunMillis = begunMillis;
     }
 
     /**
-     * Prepares the first attempt for {@code waiter}, if that needs no waiting: the group, its
-     * leader's link and a registration are known.
+     * Prepares the first attempt for {@code waiter} without blocking. Returns null unless the
+     * group, a link to its leader and a request id are available.
      */
     @Nullable Exchange offer(Thread waiter) {
         GroupRoute owner = cluster.groupOf(request.slot());
-        Registration known = owner == null ? null : owner.registrations().current();
+        ClientSession known = owner == null ? null : owner.sessions().current();
         if (owner == null || known == null) {
             return null;
         }
@@ -73,12 +79,12 @@ final class TicketedCall {
     }
 
     /**
-     * Tries until there is a definite answer, which is no redirect; null when the time is up, and
-     * then may be called again, or {@link #giveUp}.
+     * Retries until there is a definite response other than a redirect. Returns null on timeout;
+     * the caller may then call this method again, or {@link #giveUp}.
      */
     @Nullable Frame run(Deadline deadline) throws ClientException {
         while (true) {
-            Call current = call != null ? call : begin(deadline);
+            RetryingCall current = call != null ? call : begin(deadline);
             if (current == null) {
                 return null;
             }
@@ -98,17 +104,17 @@ final class TicketedCall {
                 if (!backoff.pause(deadline)) {
                     return null;
                 }
-            } else if (!(reply instanceof Failure failure) || !request.asksAgainAfter(failure)) {
+            } else if (!(reply instanceof Failure failure) || !request.shouldRetryAfter(failure)) {
                 return reply;
             }
         }
     }
 
     /**
-     * No node is asked any more once one has refused the client's credentials, or the client was
-     * closed. What was sent before that may have been executed all the same.
+     * Drives one call. Retries stop once a node has rejected the client's credentials or the client
+     * has been closed, but an earlier attempt may still have been executed.
      */
-    private @Nullable Frame drive(Call current, Deadline deadline) throws ClientException {
+    private @Nullable Frame drive(RetryingCall current, Deadline deadline) throws ClientException {
         try {
             return current.drive(deadline);
         } catch (ClientException refused) {
@@ -122,56 +128,56 @@ final class TicketedCall {
         }
     }
 
-    /** The ticket's answer is known, or nobody will ask for it any more. */
+    /** Releases the request id, because its response is known or no longer needed. */
     void settle() {
-        Registration issuer = registration;
+        ClientSession issuer = session;
         Ticket issued = ticket;
         if (issuer != null && issued != null) {
             issuer.settle(issued.call());
         }
     }
 
-    /** From now on {@code waiter} drives. */
+    /** Makes {@code waiter} the thread that drives the call. */
     void handTo(Thread waiter) {
-        Call current = call;
+        RetryingCall current = call;
         if (current != null) {
             current.handTo(waiter);
         }
     }
 
-    /** Ends the call without an answer; one that came at the last moment is returned. */
+    /** Abandons the call. Returns a response that arrived at the last moment, or null. */
     @Nullable Frame giveUp() {
-        Call current = call;
+        RetryingCall current = call;
         Frame late = current == null ? null : current.giveUp();
         answeredBy = current == null ? null : current.answeredBy();
         settle();
         return late;
     }
 
-    /** Who gave the answer that {@link #run} or {@link #giveUp} returned. */
+    /** Returns the node whose response {@link #run} or {@link #giveUp} returned. */
     Peer answeredBy() {
         return requireNonNull(answeredBy);
     }
 
-    /** Whether a server may have executed the request, or still may. */
+    /** Returns whether a server may have executed the request, or may still execute it. */
     boolean outcomeUnknown() {
-        Call current = call;
+        RetryingCall current = call;
         return current != null && current.outcomeUnknown();
     }
 
-    /** Why there is no answer yet. */
+    /** Returns why there is no response yet. */
     String reason() {
-        Call current = call;
+        RetryingCall current = call;
         return current == null || current.reason().isEmpty() ? reason : current.reason();
     }
 
-    /** The last failure that asked for a retry, if that is why there is no answer. */
+    /** Returns the last retryable failure, if that is why there is no response. */
     @Nullable ClientException refusal() {
         Failure refusal = call == null ? null : call.refusal();
         return refusal == null ? null : new ClientException(refusal);
     }
 
-    /** Whether EXPIRED still means that no attempt was executed. */
+    /** Throws if the call is so old that EXPIRED no longer proves that it was not executed. */
     private void checkAge() throws ClientException {
         long millis = System.currentTimeMillis() - begunMillis;
         if (millis > ClientLimits.RETRY_TIMEOUT_MILLIS_MAX) {
@@ -181,16 +187,16 @@ final class TicketedCall {
     }
 
     private void moved(Redirect redirect, Deadline deadline) {
-        Registration issuer = registration;
+        ClientSession issuer = session;
         GroupRoute owner = group;
         if (redirect.reason() == RedirectReason.EXPIRED && owner != null && issuer != null) {
-            owner.registrations().leave(issuer);
+            owner.sessions().retire(issuer);
         } else {
             cluster.discovery().refresh(null, deadline);
         }
     }
 
-    private @Nullable Call begin(Deadline deadline) throws ClientException {
+    private @Nullable RetryingCall begin(Deadline deadline) throws ClientException {
         GroupRoute owner = cluster.groupOf(request.slot());
         while (owner == null) {
             reason = "no node knows which group owns slot " + request.slot();
@@ -201,9 +207,9 @@ final class TicketedCall {
             }
         }
         while (true) {
-            Registration known = owner.registrations().get(deadline);
+            ClientSession known = owner.sessions().get(deadline);
             if (known == null) {
-                reason = owner.registrations().reason();
+                reason = owner.sessions().reason();
                 return null;
             }
             Ticket taken = known.take(deadline);
@@ -214,15 +220,16 @@ final class TicketedCall {
                 reason = "too many earlier calls still wait for their answer";
                 return null;
             }
-            owner.registrations().leave(known);
+            owner.sessions().retire(known);
         }
     }
 
-    private Call begin(GroupRoute owner, Registration issuer, Ticket taken) {
+    private RetryingCall begin(GroupRoute owner, ClientSession issuer, Ticket taken) {
         group = owner;
-        registration = issuer;
+        session = issuer;
         ticket = taken;
-        Call begun = new Call(cluster, owner, request.frame(owner.number(), taken), round);
+        RetryingCall begun =
+                new RetryingCall(cluster, owner, request.frame(owner.number(), taken), batch);
         call = begun;
         return begun;
     }

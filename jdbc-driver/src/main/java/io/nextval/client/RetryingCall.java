@@ -15,38 +15,43 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * One request, sent again unchanged to whichever node may answer it until one does. Driven by one
- * thread at a time.
+ * Sends one frame, unchanged, to one node after another until a node gives a definite response.
+ * Each attempt is an {@link Exchange}. One thread drives the call at a time.
  *
- * <p>Which outcome makes a call uncertain: an attempt that was written (wholly or in part) and
- * whose reply never came, because its link was lost or because it was given up for another node; or
- * one whose node says so itself, as a leader does that stepped down with the request in its log. A
- * redirect or a failure that is safe to retry says that this one attempt was not executed; it says
- * nothing about an earlier one, so uncertainty stays once it is there.
+ * <p>The outcome becomes unknown in two cases. Either an attempt was written, wholly or in part,
+ * and got no reply because its link was lost or the call moved to another node. Or the node reports
+ * an unknown outcome, as a leader does that steps down with the request in its log. A redirect or a
+ * safely retryable failure proves only that this attempt was not executed. It says nothing about
+ * earlier attempts, so an unknown outcome stays unknown.
  *
- * <p>A node that is silent: at half the answer timeout the other nodes are asked who leads, and the
- * silent one is pinged. When somebody else leads, the request goes there at once. When not even the
- * ping is answered by the full timeout, the link is closed, which does the same for all its
- * requests. A node that answers pings but not the request is waited for: it may have no quorum. A
- * call that ends sooner than that looks after the ping too, or sends one, so that a silent node is
- * left even if no call is patient.
+ * <p>If a node has not replied after half of {@code answerTimeout}, the call pings it and asks the
+ * other nodes for the leader. If another node is the leader, the request goes there immediately. If
+ * the ping is still unanswered at the full timeout, the call closes the link, which moves all
+ * requests of that link. If the node answers pings but not the request, the call keeps waiting,
+ * because the node may lack a quorum. A call with a shorter deadline also checks or sends the ping,
+ * so that the client leaves an unresponsive node even if every call times out early.
  *
- * <p>A request for any node moves to another node after the answer timeout, and that timeout
- * doubles each time, so that a slow query completes. If a node redirects such a request to a
- * group's leader, the call follows that group from then on.
+ * <p>A request that any node can serve moves to another node after {@code answerTimeout}. That
+ * timeout doubles with each move, so that a slow query can complete. If a node redirects such a
+ * request to a group's leader, the call follows that group from then on.
  */
-final class Call {
-    /** Nodes that disagree for longer may send a request round in circles. */
+final class RetryingCall {
+    /**
+     * The most redirects that are followed without backoff. Nodes that disagree about the leader
+     * can redirect a request in a cycle.
+     */
     private static final int HOPS_MAX = 3;
 
-    /** Attempts after which the topology is asked for, though there is somebody to ask. */
-    private static final int ASKED_FIRST = 3;
+    /**
+     * The number of attempts after which the topology is refreshed even if a member is connected.
+     */
+    private static final int ATTEMPTS_BEFORE_REFRESH = 3;
 
     private static final int DOUBLINGS_MAX = 10;
 
     private final Cluster cluster;
     private final Frame request;
-    private final @Nullable Round round;
+    private final @Nullable CombinedBatch batch;
     private final Backoff backoff = new Backoff();
     private @Nullable GroupRoute group;
     private @Nullable Exchange exchange;
@@ -60,15 +65,22 @@ final class Call {
     private boolean uncertain;
     private String reason = "";
 
-    /** For {@code group}'s leader, or with null for any node. */
-    Call(Cluster cluster, @Nullable GroupRoute group, Frame request, @Nullable Round round) {
+    /** Creates a call to the leader of {@code group}, or to any node if {@code group} is null. */
+    RetryingCall(
+            Cluster cluster,
+            @Nullable GroupRoute group,
+            Frame request,
+            @Nullable CombinedBatch batch) {
         this.cluster = cluster;
         this.group = group;
         this.request = request;
-        this.round = round;
+        this.batch = batch;
     }
 
-    /** The first attempt, not sent yet, if the leader is known and connected. */
+    /**
+     * Prepares the first attempt without sending it. Returns null unless the leader is known and
+     * connected.
+     */
     @Nullable Exchange offer(Thread waiter) {
         Node leader = group == null ? null : group.leader();
         Link link = leader == null ? null : leader.openLink();
@@ -77,20 +89,20 @@ final class Call {
         }
         node = leader;
         attempts = 1;
-        Exchange offered = new Exchange(link, request, round, waiter);
+        Exchange offered = new Exchange(link, request, batch, waiter);
         exchange = offered;
         cluster.discovery().poll(link, offered.sentNanos);
         return offered;
     }
 
-    /** Sends the first attempt, so that other calls can follow it before there is an answer. */
+    /** Sends the first attempt without waiting for the reply, so that calls can be pipelined. */
     void begin(Deadline deadline) throws ClientException {
         Exchange unused = send(deadline);
     }
 
     /**
-     * Tries until there is a definite answer; null when the time is up or the call was cancelled,
-     * and may be called again.
+     * Retries until there is a definite response. Returns null on timeout or cancellation, and may
+     * then be called again.
      */
     @Nullable Frame drive(Deadline deadline) throws ClientException {
         deadline.count();
@@ -134,10 +146,9 @@ final class Call {
     }
 
     /**
-     * Ends the call without an answer; one that came at the last moment is returned, unless it only
-     * says where else to ask. Who cannot take the request back waits for the thread that is just
-     * ending it, or is just starting it: that one was offered, and is in the link's table in a
-     * moment.
+     * Abandons the call. Returns a definite response that arrived at the last moment, unless it is
+     * a redirect. If the exchange cannot be withdrawn, another thread is either completing it or
+     * about to add it to the link's table, and this method waits for that thread.
      */
     @SuppressWarnings("ThreadPriorityCheck")
     @Nullable Frame giveUp() {
@@ -156,7 +167,7 @@ final class Call {
         return late != null && !(late instanceof Redirect) && isDefinite(late) ? late : null;
     }
 
-    /** Who gave the answer, if there is a definite one. */
+    /** Returns the node that gave the definite response, if there is one. */
     @Nullable Peer answeredBy() {
         return answeredBy;
     }
@@ -166,7 +177,7 @@ final class Call {
         return uncertain || (sent != null && !(sent.lost() instanceof NotSent));
     }
 
-    /** Why there is no answer yet. */
+    /** Returns why there is no response yet. */
     String reason() {
         String unreachable = cluster.unreachable();
         if (unreachable != null) {
@@ -180,12 +191,12 @@ final class Call {
         return System.nanoTime() - sent.sentNanos >= cluster.answerTimeoutNanos() / 2;
     }
 
-    /** The last failure that asked for a retry, if that is why there is no answer. */
+    /** Returns the last retryable failure, if that is why there is no response. */
     @Nullable Failure refusal() {
         return refusal;
     }
 
-    /** The error that an answer which is not the expected one stands for. */
+    /** Converts a failure or an unexpected response to an exception. */
     static ClientException failure(Frame answer) {
         return answer instanceof Failure failure
                 ? new ClientException(failure)
@@ -203,20 +214,20 @@ final class Call {
         return !(reply instanceof Failure failure) || failure.retry() == Retry.NEVER;
     }
 
-    /** How long to wait before looking whether the node is silent or the call was cancelled. */
+    /** Returns the interval between checks for an unresponsive node and for cancellation. */
     private long checkNanos() {
         return Math.min(cluster.answerTimeoutNanos() / 4, ClientLimits.CANCEL_MILLIS * 1_000_000L);
     }
 
     private @Nullable Exchange send(Deadline deadline) throws ClientException {
-        if (attempts > 1 && cluster.isLost(group) && !knowsWhomToAsk()) {
+        if (attempts > 1 && cluster.isLost(group) && !hasConnectedMember()) {
             cluster.discovery().refresh(null, deadline);
         }
         Node to = cluster.pick(group, attempts++, unreachable);
         node = to;
         try {
             Link link = to.link(deadline);
-            Exchange attempt = new Exchange(link, request, round, Thread.currentThread());
+            Exchange attempt = new Exchange(link, request, batch, Thread.currentThread());
             exchange = attempt;
             cluster.discovery().poll(link, attempt.sentNanos);
             link.start(attempt, deadline);
@@ -228,11 +239,11 @@ final class Call {
     }
 
     /**
-     * Right after a leader was lost, another member is the first to know who leads next, and has
-     * the request wait until it does.
+     * Returns whether to try another member before refreshing the topology. After a leader fails,
+     * the other members learn of its successor first, and they hold the request until then.
      */
-    private boolean knowsWhomToAsk() {
-        return attempts <= ASKED_FIRST
+    private boolean hasConnectedMember() {
+        return attempts <= ATTEMPTS_BEFORE_REFRESH
                 && group != null
                 && cluster.isConnected(group.members(), unreachable);
     }
@@ -258,9 +269,9 @@ final class Call {
     }
 
     /**
-     * True if the next node is to be asked without a pause: the one that the reply names as the
-     * leader, which happens a few times at most; or once the same, which has just stepped down and
-     * is the first to know who leads now.
+     * Handles a redirect or a retryable failure. Returns true if the next attempt needs no backoff:
+     * either the reply names another leader (at most {@link #HOPS_MAX} times), or the node has just
+     * stepped down and will be the first to know the new leader (once).
      */
     private boolean refused(Frame reply, Deadline deadline) {
         boolean steppedDown = false;
@@ -312,7 +323,8 @@ final class Call {
     }
 
     /**
-     * Whether a ping has been unanswered for too long. If none is under way, one is from now on.
+     * Closes the link and returns true if a ping has been unanswered for too long. Sends a ping if
+     * none is in flight.
      */
     private boolean closeIfSilent(Exchange sent, long now) {
         long timeout = cluster.answerTimeoutNanos();

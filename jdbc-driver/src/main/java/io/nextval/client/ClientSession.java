@@ -9,23 +9,24 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A registration at one group, which numbers its calls. At most {@link
- * ClientLimits#OUTSTANDING_CALLS_MAX} calls from the lowest unsettled one on are out at a time, so
- * the group keeps no more answers than that.
+ * A client session with one group. It issues request ids ({@link Ticket}) to {@link
+ * ExactlyOnceCall}s. At most {@link ClientLimits#OUTSTANDING_CALLS_MAX} ids are outstanding,
+ * counted from the lowest unsettled one, which bounds the responses that the group keeps in its
+ * deduplication table. Thread-safe.
  */
-final class Registration {
+final class ClientSession {
     private final long number;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition room = lock.newCondition();
+    private final Condition capacity = lock.newCondition();
     private final BitSet settled = new BitSet(ClientLimits.OUTSTANDING_CALLS_MAX);
     private long next = 1;
     private long lowest = 1;
 
-    Registration(long number) {
+    ClientSession(long number) {
         this.number = number;
     }
 
-    /** A ticket, or null when too many calls are out. */
+    /** Returns a request id, or null if too many are outstanding. */
     @Nullable Ticket tryTake() {
         lock.lock();
         try {
@@ -38,8 +39,9 @@ final class Registration {
     }
 
     /**
-     * A ticket, after waiting a moment for one if need be; null if all are out for longer, as
-     * behind a call that waits long for its answer, or if the caller's time is up.
+     * Returns a request id, waiting briefly for one if necessary. Returns null if the caller times
+     * out or no id becomes free, for example because an early call is still waiting for its
+     * response.
      */
     @Nullable Ticket take(Deadline deadline) {
         boolean interrupted = false;
@@ -53,7 +55,7 @@ final class Registration {
                     return ticket;
                 }
                 try {
-                    long unused = room.awaitNanos(left);
+                    long unused = capacity.awaitNanos(left);
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -66,7 +68,7 @@ final class Registration {
         }
     }
 
-    /** The caller knows the answer of this call, or will not ask for it again. May be repeated. */
+    /** Marks a call as settled: its caller has the response or will not retry. Idempotent. */
     void settle(long call) {
         lock.lock();
         try {
@@ -78,7 +80,7 @@ final class Registration {
                 settled.clear(slot(lowest));
                 lowest++;
             }
-            room.signalAll();
+            capacity.signalAll();
         } finally {
             lock.unlock();
         }

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Timeout;
 
 /** Calls are numbered, and a group may forget what is below the lowest unsettled one. */
 @Timeout(30)
-class RegistrationTest {
-    private final Registration registration = new Registration(7);
+class ClientSessionTest {
+    private final ClientSession session = new ClientSession(7);
 
     private Ticket take() {
-        Ticket ticket = registration.tryTake();
+        Ticket ticket = session.tryTake();
         assertThat(ticket).isNotNull();
         return java.util.Objects.requireNonNull(ticket);
     }
@@ -29,14 +29,14 @@ class RegistrationTest {
         take();
         take();
         take();
-        registration.settle(2);
-        registration.settle(3);
-        registration.settle(3);
+        session.settle(2);
+        session.settle(3);
+        session.settle(3);
         assertThat(take().answeredBelow()).isEqualTo(1);
-        registration.settle(1);
+        session.settle(1);
         assertThat(take().answeredBelow()).isEqualTo(4);
-        registration.settle(1);
-        registration.settle(4);
+        session.settle(1);
+        session.settle(4);
         assertThat(take()).isEqualTo(new Ticket(7, 6, 5));
     }
 
@@ -45,12 +45,12 @@ class RegistrationTest {
         for (int i = 0; i < ClientLimits.OUTSTANDING_CALLS_MAX; i++) {
             take();
         }
-        assertThat(registration.tryTake()).isNull();
-        registration.settle(2);
-        assertThat(registration.take(Deadline.after(1_000_000))).isNull();
-        registration.settle(1);
+        assertThat(session.tryTake()).isNull();
+        session.settle(2);
+        assertThat(session.take(Deadline.after(1_000_000))).isNull();
+        session.settle(1);
         assertThat(take().answeredBelow()).isEqualTo(3);
-        assertThat(registration.take(Deadline.after(1_000_000))).isNotNull();
-        assertThat(registration.tryTake()).isNull();
+        assertThat(session.take(Deadline.after(1_000_000))).isNotNull();
+        assertThat(session.tryTake()).isNull();
     }
 }

@@ -15,29 +15,30 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The callers that share one request, in arrival order. Filled by one thread, then driven by the
- * waiter that leads it. Its values are handed out by the reader of the link that the reply came on,
- * which also sends the sequence's next round, so that it does not wait for a thread to wake.
+ * The callers that share one request for values, in arrival order. One thread fills the batch; then
+ * the {@link WaitingCaller} that leads it drives its {@link ExactlyOnceCall}. The thread that reads
+ * the reply from the link distributes the values. That thread also sends the sequence's next batch,
+ * which saves waiting for another thread to wake up.
  */
-final class Round implements Exchange.Receiver {
+final class CombinedBatch implements Exchange.Receiver {
     private final Combiner combiner;
     private final SequenceHandle sequence;
-    private final TicketedCall call;
-    private @Nullable Waiter first;
-    private @Nullable Waiter last;
+    private final ExactlyOnceCall call;
+    private @Nullable WaitingCaller first;
+    private @Nullable WaitingCaller last;
     private int size;
 
-    Round(Combiner combiner, SequenceHandle sequence) {
+    CombinedBatch(Combiner combiner, SequenceHandle sequence) {
         this.combiner = combiner;
         this.sequence = sequence;
-        this.call = new TicketedCall(sequence.cluster(), new NextRequest(sequence, this), this);
+        this.call = new ExactlyOnceCall(sequence.cluster(), new NextRequest(sequence, this), this);
     }
 
     int size() {
         return size;
     }
 
-    void add(Waiter waiter) {
+    void add(WaitingCaller waiter) {
         if (!waiter.join(this)) {
             return;
         }
@@ -51,33 +52,35 @@ final class Round implements Exchange.Receiver {
         size++;
     }
 
-    /** Sends the request if that needs no waiting, else wakes its leader. */
+    /**
+     * Sends the request if that is possible without blocking; otherwise wakes the batch's leader.
+     */
     void start(@Nullable Link reading, WakeList wakes) {
-        Waiter leader = requireNonNull(first);
+        WaitingCaller leader = requireNonNull(first);
         Exchange offered = call.offer(leader.thread);
         leader.lead();
-        // From here on the leader may be driving: nothing but the offered exchange is touched.
+        // The leader may be driving the call from here on, so touch only the offered exchange.
         if (offered == null || !offered.link.start(offered, null) || offered.link != reading) {
             wakes.add(leader.thread);
         }
-        goOnWithout(leader);
+        handOverIfAbandoned(leader);
     }
 
     /**
-     * Called after the lead was given to a waiter, who may have left just before he got it: then
-     * nobody else would take it, nor pass on the turn.
+     * Covers the race in which a caller times out just before it is made the leader. Without this
+     * check, no thread would lead the batch or pass on the combiner's turn.
      */
-    private void goOnWithout(Waiter leader) {
-        if (leader.hasLeft() && leader.takeLead()) {
-            ClientException unused = left(leader);
+    private void handOverIfAbandoned(WaitingCaller leader) {
+        if (leader.isAbandoned() && leader.takeLead()) {
+            ClientException unused = leaderTimedOut(leader);
         }
     }
 
     /**
-     * Called by the leading waiter: true when the round has ended, false when the leader's time is
-     * up before.
+     * Drives the request on the leader's thread. Returns true if the batch has ended, and false if
+     * the leader timed out first.
      */
-    boolean drive(Waiter leader) {
+    boolean drive(WaitingCaller leader) {
         Frame reply;
         try {
             reply = call.run(leader.deadline);
@@ -89,7 +92,7 @@ final class Round implements Exchange.Receiver {
             return true;
         }
         if (reply != null && !(reply instanceof Granted)) {
-            fail(Call.failure(reply));
+            fail(RetryingCall.failure(reply));
         }
         return reply != null;
     }
@@ -110,9 +113,9 @@ final class Round implements Exchange.Receiver {
         if (count == size) {
             combiner.passOn(size, link, wakes);
         }
-        Waiter waiter = requireNonNull(first);
+        WaitingCaller waiter = requireNonNull(first);
         for (int i = 0; i < count; i++) {
-            Waiter after = waiter.next;
+            WaitingCaller after = waiter.next;
             waiter.complete(granted.value(i));
             wakes.add(waiter.thread);
             if (after == null) {
@@ -120,15 +123,16 @@ final class Round implements Exchange.Receiver {
             }
             waiter = after;
         }
-        askAgain(waiter, wakes);
+        retryRemaining(waiter, wakes);
     }
 
     /**
-     * Called when the leading waiter's time is up, by whoever has taken its lead: another one leads
-     * from here on, or the request is given up. The error to throw.
+     * Makes another caller the leader, or abandons the request if no caller is left. Called by the
+     * thread that has taken the lead of the timed-out {@code leader}. Returns the error for that
+     * caller.
      */
-    ClientException left(Waiter leader) {
-        for (Waiter waiter = first; waiter != null; waiter = waiter.next) {
+    ClientException leaderTimedOut(WaitingCaller leader) {
+        for (WaitingCaller waiter = first; waiter != null; waiter = waiter.next) {
             if (waiter.isSent()) {
                 call.handTo(waiter.thread);
                 waiter.lead();
@@ -149,29 +153,30 @@ final class Round implements Exchange.Receiver {
     }
 
     /**
-     * The sequence had less left than asked for: the rest ask again and get its definite answer.
+     * Retries for the callers that got no value because the sequence had fewer values left than
+     * requested. The retry gives them the sequence's definite response.
      */
-    private void askAgain(Waiter rest, WakeList wakes) {
-        Round again = new Round(combiner, sequence);
-        for (Waiter waiter = rest; waiter != null; ) {
-            Waiter after = waiter.next;
+    private void retryRemaining(WaitingCaller rest, WakeList wakes) {
+        CombinedBatch again = new CombinedBatch(combiner, sequence);
+        for (WaitingCaller waiter = rest; waiter != null; ) {
+            WaitingCaller after = waiter.next;
             again.add(waiter);
             waiter = after;
         }
         if (again.first == null) {
             combiner.passOn(size, null, wakes);
         } else {
-            Waiter leader = again.first;
+            WaitingCaller leader = again.first;
             leader.lead();
             wakes.add(leader.thread);
-            again.goOnWithout(leader);
+            again.handOverIfAbandoned(leader);
         }
     }
 
     private void fail(ClientException failure) {
         WakeList wakes = new WakeList();
         combiner.passOn(size, null, wakes);
-        for (Waiter waiter = first; waiter != null; waiter = waiter.next) {
+        for (WaitingCaller waiter = first; waiter != null; waiter = waiter.next) {
             waiter.fail(failure);
             wakes.add(waiter.thread);
         }
