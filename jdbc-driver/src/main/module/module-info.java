@@ -1,14 +1,14 @@
 /**
- * The JDBC driver of Nextval, in one jar without dependencies.
+ * The Nextval JDBC driver, in one jar without dependencies.
  *
- * <p>Compiled after the other classes, and not with them: the jar holds libraries under names that
- * they get only when it is packed.
+ * <p>This descriptor is compiled after the other classes, because the bundled libraries get their
+ * relocated package names only when the jar is built.
  */
 module io.nextval.jdbc {
     requires transitive java.sql;
     requires java.logging;
 
-    // the parts that only those with Hibernate, Liquibase or Spring Boot use
+    // optional integrations with Hibernate, Liquibase and Spring Boot
     requires static liquibase.core;
     requires static org.hibernate.orm.core;
     requires static spring.boot;

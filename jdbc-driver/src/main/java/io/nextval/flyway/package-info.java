@@ -1,14 +1,17 @@
 /**
- * Makes {@code jdbc:nextval:…} known to Flyway, which takes only URLs that one of its database
- * types handles. Flyway finds the one of this package by its service file, gets the driver's name
- * from it, and asks the connection for the rest: behind a wrapping URL it finds the application's
- * database, behind a plain one a cluster without tables, whose driver names the wrapping URL.
+ * Makes Flyway recognize {@code jdbc:nextval:…} URLs. Flyway accepts only URLs that one of its
+ * database types handles.
  *
- * <p>What is dangerous: Flyway makes everything that is in service files of that name, whatever
- * database is migrated, and fails if one of them cannot be loaded. The class must load with each
- * version of Flyway that has such files, from 8.1 on. So it has nothing but what every database
- * type must have, which is the same in all of them, and no constructor or field with a type of
- * Flyway's. Nothing else in the driver uses this package, so that it works without Flyway.
+ * <p>Flyway finds {@link NextvalDatabaseType} through its service file, takes the driver class from
+ * it, and detects the database type from the connection. With a wrapping URL it finds the
+ * application's database. With a cluster URL there are no tables, and the driver's error suggests a
+ * wrapping URL.
+ *
+ * <p>Flyway instantiates every class in such service files, whichever database it migrates, and
+ * fails if one cannot be loaded. The class must therefore load in every Flyway version that reads
+ * these files (8.1 and later). It implements only the mandatory methods, which are the same in all
+ * those versions, and has no constructor or field with a Flyway type. No other package uses this
+ * one, so the driver works without Flyway.
  */
 @NullMarked
 package io.nextval.flyway;

@@ -1,20 +1,25 @@
 /**
- * Nextval in Hibernate 6.6, 7 and 8.
+ * Nextval support for Hibernate 6.6, 7 and 8.
  *
- * <p>In: {@link io.nextval.hibernate.NextvalSequence} on an attribute, and a cluster's URL in the
- * persistence properties. Out: numbers of the cluster's sequence, wherever the entity is stored.
- * When the entity's own connection is one to a cluster, {@link io.nextval.hibernate.NextvalDialect}
- * is found by itself.
+ * <p>Annotate an attribute with {@link NextvalSequence} and set the cluster's URL in the
+ * persistence properties. The attribute then gets its values from a sequence of the cluster,
+ * whichever database stores the entity. If Hibernate itself connects to a cluster, it detects
+ * {@link NextvalDialect} automatically.
  *
- * <p>The way of an id: Hibernate asks {@code NextvalSequenceGenerator}, whose {@code
- * AttributeNumbers} keep a {@code Block} of values for each tenant; an empty block is filled by
- * {@code NextvalCluster}, over a connection of its own.
+ * <p>Hibernate requests each id from {@link NextvalSequenceGenerator}. The generator keeps a block
+ * of values for each tenant, and refills an empty block over a separate connection to the cluster.
  *
- * <p>What is dangerous: this is compiled against the oldest of these versions, and only what all of
- * them have may be called; the tests of {@code jdbc-driver/tests/hibernate} run the same jar with
- * each. An id is drawn while the entity's connection is held, so that drawing must never wait for a
- * pool that others drain. Hibernate loads the services of this package in every application that
- * has the driver, also where no entity uses it: they must do nothing there.
+ * <p>The implementation observes three constraints:
+ *
+ * <ul>
+ *   <li>It is compiled against the oldest supported Hibernate version and calls only API that all
+ *       supported versions have. The tests in {@code jdbc-driver/tests/hibernate} run the same jar
+ *       with each version.
+ *   <li>An id is drawn while the entity's connection is held, so drawing never waits for a pool
+ *       that other threads can exhaust.
+ *   <li>Hibernate loads the services of this package in every application that has the driver on
+ *       its class path. They do nothing unless an entity uses the annotation.
+ * </ul>
  */
 @NullMarked
 package io.nextval.hibernate;

@@ -1,18 +1,19 @@
 /**
- * What an application names of the JDBC driver of Nextval.
+ * The public API of the Nextval JDBC driver.
  *
- * <p>{@link io.nextval.jdbc.NextvalDriver} is found by DriverManager and opens {@code
- * jdbc:nextval://host:port,…/schema}; {@link io.nextval.jdbc.NextvalDataSource} and {@link
- * io.nextval.jdbc.NextvalConnectionPoolDataSource} are the same for those who set properties, each
- * of which is a {@link io.nextval.jdbc.DriverProperty}. {@link io.nextval.jdbc.SqlErrorDetail}
- * gives the parts of an error. Connections are light: all of a JVM to one cluster share their
- * sockets.
+ * <p>{@link java.sql.DriverManager} finds {@link NextvalDriver}, which opens URLs of the form
+ * {@code jdbc:nextval://host:port,…/schema}. {@link NextvalDataSource} and {@link
+ * NextvalConnectionPoolDataSource} open the same connections from bean properties. {@link
+ * DriverProperty} lists the connection properties, and {@link SqlErrorDetail} gives access to the
+ * fields of an error. Connections are lightweight: all connections of a JVM to one cluster share
+ * their sockets.
  *
- * <p>What a sequencer has no use for is refused with SQLFeatureNotSupportedException and state
- * 0AX00, which pools do not take for a broken connection.
+ * <p>JDBC features that do not apply to a sequencer throw {@link
+ * java.sql.SQLFeatureNotSupportedException} with SQLSTATE 0AX00, which connection pools do not
+ * treat as a broken connection.
  *
- * <p>Dangerous to change: all that is public here, since programs are compiled against it and
- * settings name it. What need not be public stays out of this package.
+ * <p>Every public name in this package is stable, because applications compile against it and
+ * configuration files refer to it. Implementation classes belong in other packages.
  */
 @NullMarked
 package io.nextval.jdbc;

@@ -1,13 +1,13 @@
 /**
- * Makes {@code jdbc:nextval:…} known to Liquibase, which takes a driver only for the URLs of the
- * databases that it has heard of.
+ * Makes Liquibase recognize {@code jdbc:nextval:…} URLs. By itself, Liquibase infers the driver
+ * class only for the databases that it knows.
  *
- * <p>In: a URL. Out: the name of the driver, and nothing else: what the database is, Liquibase asks
- * the connection. Behind a wrapping URL it finds the application's database; behind a plain one
- * there are no tables, and the driver names the wrapping URL.
+ * <p>{@link NextvalDatabase} supplies only the driver class; Liquibase detects the database type
+ * from the connection. With a wrapping URL it finds the application's database. With a cluster URL
+ * there are no tables, and the driver's error suggests a wrapping URL.
  *
- * <p>Liquibase finds the class by its service file. Nothing else in the driver uses this package,
- * so that it works without Liquibase.
+ * <p>Liquibase finds the class through its service file. No other package uses this one, so the
+ * driver works without Liquibase.
  */
 @NullMarked
 package io.nextval.liquibase;

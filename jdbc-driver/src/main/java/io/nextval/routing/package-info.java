@@ -1,17 +1,24 @@
 /**
- * The wrapping driver: {@code jdbc:nextval:postgresql://…} is a connection of the database's driver
- * whose statements about listed sequences go to a Nextval cluster instead.
+ * The wrapping driver. A URL such as {@code jdbc:nextval:postgresql://…} opens a connection with
+ * the database's own driver, and routes statements about global sequences (those listed in {@code
+ * nextval.sequences}) to a Nextval cluster.
  *
- * <p>In: a URL and its properties, by {@link io.nextval.routing.Routing}. Out: a connection whose
- * objects are proxies of the database's. Each text is looked at by {@code text}, which says what
- * becomes of it; the proxies of {@code handler} do that; {@code database} asks the database for
- * what no text says. A statement that names no listed sequence reaches the database unchanged.
+ * <p>{@link Routing} takes the URL and its properties and returns a proxy of the database
+ * connection. The package {@code text} analyzes each statement and chooses a route, the proxies in
+ * {@code handler} execute that route, and {@code database} queries the database for facts that the
+ * statement does not show. A statement that names no global sequence reaches the database
+ * unchanged.
  *
- * <p>What is dangerous: a call that is overlooked draws from a sequence of the database's own, and
- * two rows get one number. So what cannot be understood and may name a listed sequence is refused,
- * never passed on. An error of the cluster must not look like one of the database's connection, or
- * a pool throws that away: all of them go through {@link io.nextval.routing.RoutingErrors}. Nothing
- * that is shown or logged may hold the URL, which may hold a password.
+ * <p>Three rules must hold:
+ *
+ * <ul>
+ *   <li>A statement that cannot be analyzed and may name a global sequence is rejected, never
+ *       passed on. A missed call would draw from a local sequence, and two rows could get the same
+ *       number.
+ *   <li>Every error of the cluster goes through {@link RoutingErrors}. If it looked like a failure
+ *       of the database connection, a pool would discard that connection.
+ *   <li>No message or log line contains the URL, because the URL may contain a password.
+ * </ul>
  */
 @NullMarked
 package io.nextval.routing;

@@ -1,14 +1,14 @@
 /**
- * Makes {@code jdbc:nextval:…} known to Spring Boot, which takes a driver only for the URLs of its
- * own list.
+ * Makes Spring Boot recognize {@code jdbc:nextval:…} URLs. By itself, Spring Boot infers the driver
+ * class only for a fixed list of URLs.
  *
- * <p>In: the environment of an application that starts. Out: one more property source, which names
- * the driver for each URL of Nextval's that has none.
+ * <p>At startup, {@link DriverClassListener} adds a property source that supplies the driver class
+ * for each Nextval URL that has none.
  *
- * <p>What is dangerous: Spring Boot calls {@link io.nextval.spring.DriverClassListener} in every
- * application that has the driver, by {@code META-INF/spring.factories}, and does not start if it
- * cannot be loaded or throws. Only what Spring Boot 3.5 and all later versions have may be called.
- * Nothing else in the driver uses this package, so that it works without Spring.
+ * <p>Spring Boot loads the listener from {@code META-INF/spring.factories} in every application
+ * that has the driver, and fails to start if the listener cannot be loaded or throws. The package
+ * may call only API that Spring Boot 3.5 and all later versions have. No other package uses this
+ * one, so the driver works without Spring.
  */
 @NullMarked
 package io.nextval.spring;

@@ -1,16 +1,16 @@
 /**
- * The messages that a Nextval client and server exchange.
+ * The messages of the protocol between Nextval clients and servers.
  *
- * <p>Each {@link io.nextval.wire.Frame} is a record; those from clients and those from servers are
- * told apart by {@link io.nextval.wire.FrameType}. {@link io.nextval.wire.codec} makes bytes of
- * them and reads them back, and {@link io.nextval.wire.program} has what a server found out about a
- * SQL text. The rest are parts of several frames: the ticket by which a retry is known, slots,
- * nodes and groups. Nothing here does I/O or keeps state, so everything may be used by any thread.
+ * <p>Each {@link Frame} is a record, and {@link FrameType} says whether a client or a server sends
+ * it. The other types are fields that several frames share: the request id ({@link Ticket}), slots,
+ * nodes and groups. {@link io.nextval.wire.codec} encodes and decodes frames, and {@link
+ * io.nextval.wire.program} describes compiled plans. The package does no I/O and keeps no state, so
+ * it is thread-safe.
  *
- * <p>Dangerous to change: every field and every order of constants is a promise to other versions,
- * since drivers and servers are renewed one after the other. docs/protocol.md says what the bytes
- * are, and src/test/resources/io/nextval/wire/frames.golden holds them. A new field needs a new
- * version of the protocol.
+ * <p>Every field, and the order of every enum's constants, is part of the protocol, because drivers
+ * and servers of different versions run together during a rolling upgrade. A new field requires a
+ * new protocol version. docs/protocol.md specifies the encoding, and
+ * src/test/resources/io/nextval/wire/frames.golden pins it.
  */
 @NullMarked
 package io.nextval.wire;

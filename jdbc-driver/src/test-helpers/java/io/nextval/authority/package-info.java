@@ -1,4 +1,4 @@
-/** What signs certificates in the tests of the driver and of the server. */
+/** A certificate authority for the tests of the driver and the server. */
 @NullMarked
 package io.nextval.authority;
 

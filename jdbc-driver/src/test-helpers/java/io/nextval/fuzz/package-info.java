@@ -1,4 +1,4 @@
-/** What fuzz tests of the driver and of the server start from, and what they check. */
+/** Seed inputs and checks that the fuzz tests of the driver and the server share. */
 @NullMarked
 package io.nextval.fuzz;
 

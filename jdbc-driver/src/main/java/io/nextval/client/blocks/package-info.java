@@ -1,16 +1,15 @@
 /**
- * CACHE n: blocks of a sequence's values that the driver reserves ahead and hands out by itself.
+ * The client side of {@code CACHE n}: blocks of values that the driver reserves in advance and
+ * returns without a round trip.
  *
- * <p>All clients of the JVM that talk to one cluster share the {@link
- * io.nextval.client.blocks.BlockCache} of a sequence, and each has its own {@link
- * io.nextval.client.blocks.BlockTaker}, which knows what its user may take. Callers come in there;
- * a {@link io.nextval.client.blocks.BlockSource} is where values come from, be they reserved or
- * drawn directly. A sequence without CACHE does not come here.
+ * <p>All clients of the JVM that use one cluster share the {@link BlockCache} of a sequence. Each
+ * client has its own {@link BlockTaker}, which is the entry point and knows which values its user
+ * may take. A {@link BlockSource} reserves blocks or draws values directly. Sequences without CACHE
+ * do not use this package.
  *
- * <p>Dangerous to change: the order of claim and check. A value is claimed first, and only then is
- * it looked whether the block may still be used; the other way round a process that stood still in
- * between would hand out values from before an ALTER that has returned. {@code BlockCache} says why
- * all of it holds, and what would break it.
+ * <p>A caller must claim a value first and only then check that the block is still valid. In the
+ * opposite order, a process that pauses between the two steps could return a value from before an
+ * ALTER that has already completed. {@link BlockCache} documents the invariants.
  */
 @NullMarked
 package io.nextval.client.blocks;

@@ -1,17 +1,16 @@
 /**
- * Connections to nodes: how one is opened, and how many threads use it at the same time.
+ * Opens connections to nodes and multiplexes the requests of many threads over them.
  *
- * <p>The way of a new connection: {@code Race → Handshake → Login}. {@link
- * io.nextval.client.connection.Race} tries several addresses and gives the first {@link
- * io.nextval.client.connection.Link} that works; each attempt has a thread, which ends with it.
- * Over a link go {@link io.nextval.client.connection.Exchange}s, a request and its reply each. A
- * link has no thread of its own: whoever waits for an answer reads the socket, for itself and for
- * the others. An exchange ends once, with a reply or lost with its link; whether a lost request was
- * executed, nobody knows here.
+ * <p>{@link Race} tries several addresses and returns the first {@link Link} that works. Each
+ * attempt runs {@link Handshake} and {@code Login} on a thread that exits when the attempt ends. A
+ * link carries {@link Exchange}s, each of which is one request and its reply. A link has no thread
+ * of its own: one of the threads that wait for a reply reads the socket for all of them. An
+ * exchange ends exactly once, with a reply or with the loss of its link. This package cannot tell
+ * whether a lost request was executed.
  *
- * <p>Dangerous to change: who has the reader role in {@code Link}, for a mistake leaves callers
- * waiting until their time is up; and what {@code Login} believes of a server. Both have their
- * reasoning in place.
+ * <p>Take care when changing how {@link Link} passes on the reader role, because a mistake leaves
+ * callers waiting until they time out, and how {@code Login} verifies the server. Both classes
+ * document their invariants.
  */
 @NullMarked
 package io.nextval.client.connection;

@@ -1,14 +1,12 @@
 /**
- * What a user asks for when a client is made, most of it in the URL.
+ * The settings of a client, most of which come from the URL.
  *
- * <p>{@link io.nextval.client.settings.ClientSettings} holds all of it: which nodes to ask, who
- * logs in, how long to wait for what. Two connections with equal settings share one client, so
- * equality counts here. {@link io.nextval.client.settings.Assurance} is what follows from them: how
- * sure the client is of who is at the other end.
+ * <p>{@link ClientSettings} holds the endpoints, credentials and timeouts. Connections with equal
+ * settings share one client, so the definition of equality matters. {@link Assurance} is derived
+ * from the settings and says how strongly the client verifies the server.
  *
- * <p>Dangerous to change: {@link io.nextval.client.settings.Password} must not get into a message;
- * and {@code Assurance}, since numbers that were reserved with less of it than a client asks for
- * must not be handed out to it.
+ * <p>A {@link Password} must never appear in a message. Values that were reserved with a lower
+ * {@link Assurance} than a client requires must never be returned to that client.
  */
 @NullMarked
 package io.nextval.client.settings;

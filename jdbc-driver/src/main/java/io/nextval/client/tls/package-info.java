@@ -1,17 +1,14 @@
 /**
- * TLS under the client's links, and the reading of certificates and keys for clients and servers.
+ * TLS for the client's connections, and the PEM reader that client and server share.
  *
- * <p>In go a connected socket, what the user called the server, and {@link
- * io.nextval.client.tls.TlsSettings}; out comes the JDK's encrypted socket after the handshake
- * ({@link io.nextval.client.tls.Tls#secure}), and with it the hash of the server's certificate, to
- * which the login is bound ({@link io.nextval.client.tls.ChannelBinding}). Whatever fails is told
- * in words that say what to set. Everything is given as PEM files; no class, key store or provider
- * can be named.
+ * <p>{@link Tls#secure} takes a connected socket, the host name that the user specified and the
+ * {@link TlsSettings}, and performs the handshake. {@link ChannelBinding} hashes the server's
+ * certificate for SCRAM channel binding. Error messages name the setting to change. Certificates
+ * and keys are configured as PEM files; no setting names a class, a key store or a provider.
  *
- * <p>Dangerous to change: which mode checks what ({@code TlsSettings.Mode}, {@link
- * io.nextval.client.tls.Trust}), since a server that should have been refused looks like any other
- * afterwards; and closing the encrypted socket in place of the one under it, which may wait for
- * ever for a server that does not read.
+ * <p>Take care when changing what each {@link TlsSettings.Mode} verifies ({@link Trust}), because
+ * nothing later detects a server that should have been rejected. Close the underlying socket, not
+ * the TLS socket: closing the TLS socket can block forever if the server is not reading.
  */
 @NullMarked
 package io.nextval.client.tls;

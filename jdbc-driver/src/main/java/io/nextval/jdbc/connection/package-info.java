@@ -1,20 +1,20 @@
 /**
- * Connections, statements and results, as JDBC wants them.
+ * The JDBC connections, statements and result sets.
  *
- * <p>In comes a SQL text; a server tells once what it means, and the driver remembers that as a
- * program. The way of an execution: {@code NextvalStatement} or {@code NextvalPreparedStatement →
- * ProgramRunner}, which makes a {@code NextvalResultSet} of {@link io.nextval.jdbc.rows.Rows}. What
- * both statements share is in {@code StatementBase}. {@code TextRun} executes texts of several
- * statements, {@code BatchRun} batches. {@code StatementSettings} and {@code ParameterSetters} only
- * keep the many small methods of JDBC out of their way. The classes whose names begin with
- * Unsupported refuse what is not served.
+ * <p>A server compiles each SQL string once, and the driver caches the compiled plan ({@link
+ * io.nextval.wire.Program}). {@link NextvalStatement} and {@link NextvalPreparedStatement} share
+ * {@code StatementBase} and pass the plan to {@code ProgramRunner}, which returns a {@link
+ * NextvalResultSet} over {@link io.nextval.jdbc.rows.Rows}. {@code TextRun} executes
+ * multi-statement strings, and {@code BatchRun} executes batches. {@code StatementSettings} and
+ * {@code ParameterSetters} hold JDBC's many small accessors. The {@code Unsupported…} classes
+ * reject the methods that the driver does not support.
  *
- * <p>Each object is for one thread at a time, as in JDBC; only close, abort and cancel may come
- * from others.
+ * <p>As usual in JDBC, one thread at a time uses each object. Other threads may only call {@code
+ * close}, {@code abort} and {@code cancel}.
  *
- * <p>Dangerous to change: which errors end a connection, since a pool throws it away for them, and
- * when numbers are drawn. A statement that fails for its own mistake must have failed before it
- * draws, or there is a gap.
+ * <p>Take care when changing which errors close a connection, because a pool then discards it, and
+ * when values are drawn. An invalid statement must fail before it draws a value, or it leaves a
+ * gap.
  */
 @NullMarked
 package io.nextval.jdbc.connection;

@@ -1,16 +1,15 @@
 /**
- * What the driver tells of the database, itself and its sequences: {@link
- * java.sql.DatabaseMetaData}.
+ * The driver's implementation of {@link java.sql.DatabaseMetaData}.
  *
- * <p>{@link io.nextval.jdbc.metadata.NextvalDatabaseMetaData} has its answers from the classes that
- * it extends: constants ({@code MetaDataFeatures}, {@code MetaDataLimits}), results that are always
- * empty ({@code EmptyMetaData}), and those that a server is asked for ({@code MetaDataCatalog}, by
- * queries on the catalog through {@code CatalogSearch}, in pages).
+ * <p>{@link NextvalDatabaseMetaData} inherits its methods from several classes: constants ({@code
+ * MetaDataFeatures}, {@code MetaDataLimits}), results that are always empty ({@code
+ * EmptyMetaData}), and results that come from the server ({@code MetaDataCatalog}, which runs paged
+ * catalog queries through {@code CatalogSearch}).
  *
- * <p>Dangerous to change: the constants. Pools, migration tools and object-relational mappers
- * decide by them what SQL they write, and some stop working at an answer that is true but unusual.
- * Tools that need tables ask here first, and {@code MigrationTools} tells their users where to
- * point them.
+ * <p>Take care when changing the constants. Connection pools, migration tools and ORMs choose their
+ * SQL by them, and some fail on a value that is correct but unusual. Migration tools, which need
+ * tables, read the metadata first; {@code MigrationTools} then tells their users which URL to use
+ * instead.
  */
 @NullMarked
 package io.nextval.jdbc.metadata;

@@ -1,14 +1,13 @@
 /**
- * What only the database can say, asked over the application's own connection: who it is, which
- * sequence belongs to a column, which functions return several rows, and which of its sequences
- * have listed names.
+ * Queries that the wrapping driver runs on the application's database: the database's identity, the
+ * sequence that belongs to a column, the set-returning functions, and the local sequences whose
+ * names match a global one. They run on the connection of the database's driver, not on the
+ * application's proxy.
  *
- * <p>In: the connection of the database's driver, not the application's proxy. Out: plain answers.
- *
- * <p>What is dangerous: a query that fails ends a transaction in PostgreSQL, so that whoever asks
- * amid the application's work asks only what cannot fail or is the application's own mistake. What
- * is asked at the start must not keep anybody from connecting: if it fails or takes long, nothing
- * is said.
+ * <p>In PostgreSQL a failed query aborts the transaction. So a query that runs in the middle of the
+ * application's work must be unable to fail, except through an error in the application's own
+ * statement. A query that runs while connecting must not prevent the connection: if it fails or is
+ * slow, the driver goes on without the result.
  */
 @NullMarked
 package io.nextval.routing.database;

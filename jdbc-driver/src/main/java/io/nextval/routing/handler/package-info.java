@@ -1,18 +1,24 @@
 /**
- * The JDBC objects that the application holds: proxies of the database driver's own.
+ * The JDBC objects that the wrapping driver returns to the application: proxies of the database
+ * driver's objects.
  *
- * <p>In: an open connection of the database and a {@link
- * io.nextval.routing.handler.ClusterSession}, which connects to the cluster when a statement first
- * needs it. Out: {@link io.nextval.routing.handler.ConnectionHandler#proxy}, from which all other
- * objects come. Each handler answers the methods that concern the cluster; the rest goes to the
- * database's object, and its errors come back as they are.
+ * <p>{@link ConnectionHandler#proxy} combines an open database connection with a {@link
+ * ClusterSession}, which connects to the cluster on first use. All other proxies come from that
+ * connection. Each handler implements the methods that involve the cluster. It delegates the others
+ * to the database's object and passes on their errors unchanged.
  *
- * <p>What is dangerous: a number counts as used when it was drawn, so a batch draws when it is
- * executed and not before. Where one statement may give a number to several rows, {@code RowGuard}
- * counts them and undoes it, within the application's transaction. Another thread may cancel or
- * close at any time, while either side works. Objects that lead back to others (a result to its
- * statement, a statement to its connection) must give the proxy, or the application leaves the
- * wrapping driver without knowing it.
+ * <p>These rules must hold:
+ *
+ * <ul>
+ *   <li>A number is consumed when it is drawn, so a batch draws its numbers only when it is
+ *       executed.
+ *   <li>If a statement may give one number to several rows, {@code RowGuard} counts the rows and
+ *       rolls the statement back within the application's transaction.
+ *   <li>Another thread may cancel or close at any time, while either the database or the cluster is
+ *       working.
+ *   <li>Methods that return a parent object (a result's statement, a statement's connection) return
+ *       the proxy. Otherwise the application would bypass the wrapping driver without noticing.
+ * </ul>
  */
 @NullMarked
 package io.nextval.routing.handler;

@@ -1,20 +1,19 @@
 /**
- * Finds out from a statement's text what it has to do with listed sequences.
+ * Analyzes an SQL statement for uses of global sequences.
  *
- * <p>In: the text, the vendor whose SQL it is, and the list of names. Out: a {@link
- * io.nextval.routing.text.Route}: to the database as it is, to the database with numbers where its
- * calls were, to the cluster, or to both. {@link io.nextval.routing.text.Hints} lets most texts
- * pass after one look at their characters; the others are cut into tokens, and {@code CallFinder}
- * finds the calls. {@link io.nextval.routing.text.Tables} is asked where only the database knows a
- * name.
+ * <p>From the statement, its {@link Vendor} and the list of global sequences, {@link Router}
+ * chooses a {@link Route}: to the database unchanged, to the database with numbers in place of the
+ * calls, to the cluster, or to both. {@link Hints} passes most statements after one scan of their
+ * characters. The others are tokenized, and {@code CallFinder} finds the sequence calls. {@link
+ * Tables} resolves the names that only the database knows.
  *
- * <p>There is no grammar here, as there are too many dialects. What is dangerous: a call is
- * replaced by one number only where it is evaluated once ({@code Occurrences}); in doubt the
- * statement is refused, since a number too many is a gap and a number in two rows a duplicate. The
- * golden files of the tests show what becomes of each form, for each vendor: a change here is a
- * change there.
+ * <p>The package has no grammar, because there are too many dialects. A call is replaced by a
+ * number only where it is evaluated exactly once ({@code Occurrences}). In case of doubt the
+ * statement is rejected, because an unused number is a gap and a number in two rows is a duplicate.
+ * The tests' golden files record the route of each statement form for each vendor, and must change
+ * with this package.
  *
- * <p>A {@link io.nextval.routing.text.Router} serves any thread; all else one text.
+ * <p>{@link Router} is thread-safe. The other objects are used for one statement.
  */
 @NullMarked
 package io.nextval.routing.text;

@@ -1,18 +1,17 @@
 /**
- * The one codec of client and server.
+ * The frame codec that client and server share.
  *
- * <p>{@link io.nextval.wire.codec.FrameCodec#encode} makes the bytes of a frame, with their length
- * in front; {@link io.nextval.wire.codec.FrameCodec#decode} reads them back and throws {@link
- * io.nextval.wire.WireException} for everything that is not exactly one well-formed frame. Who
- * reads a socket checks the length first, by {@link io.nextval.wire.codec.FrameCodec#checkLength},
- * so that nobody can make the other side keep room for what never comes. No class keeps state
- * between frames.
+ * <p>{@link FrameCodec#encode} writes a frame with a length prefix. {@link FrameCodec#decode}
+ * throws {@link io.nextval.wire.WireException} unless its input is exactly one well-formed frame.
+ * Code that reads a socket must call {@link FrameCodec#checkLength} first, so that a peer cannot
+ * make it allocate a buffer for data that never arrives. No class keeps state between frames.
  *
- * <p>{@link io.nextval.wire.codec.ByteWriter} and {@link io.nextval.wire.codec.ByteReader} are the
- * numbers and texts below, of frames as of the server's log entries and snapshots.
+ * <p>{@link ByteWriter} and {@link ByteReader} encode numbers and strings, both in frames and in
+ * the server's log entries and snapshots.
  *
- * <p>Dangerous to change: what is written, because others read it, and the checks against what is
- * left of a frame before anything is allocated for it, because the bytes may come from anybody.
+ * <p>Take care when changing the encoding, because other versions read it. The input is untrusted,
+ * so every length must be checked against the remaining bytes of the frame before memory is
+ * allocated for it.
  */
 @NullMarked
 package io.nextval.wire.codec;

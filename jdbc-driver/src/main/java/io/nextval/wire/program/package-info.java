@@ -1,16 +1,15 @@
 /**
- * What a server found out about a SQL text, so that the driver can execute it without a parser.
+ * Compiled plans, which let the driver execute SQL without a parser.
  *
- * <p>In comes the text, with {@link io.nextval.wire.Compile}; out goes a {@link
- * io.nextval.wire.Program}: its kind, its columns and where their values come from ({@link
- * io.nextval.wire.program.ColumnSource}: a sequence's next value, the last one, a parameter, a
- * constant), how many rows there are, and what it changes of the session. A driver keeps programs
- * by text. {@code PlanKind} and {@code PlanColumn} are of the {@link io.nextval.wire.Plan} that
- * clients of the first version of the protocol get, which can say less.
+ * <p>The driver sends a statement in {@link io.nextval.wire.Compile} and receives a {@link
+ * io.nextval.wire.Program}, which it caches by the statement's text. A program has a kind, a row
+ * count, its effects on the session, and columns. The {@link ColumnSource} of a column is a
+ * sequence's next or last value, a parameter or a constant. {@link PlanKind} and {@link PlanColumn}
+ * belong to the less expressive {@link io.nextval.wire.Plan} of protocol version 1.
  *
- * <p>Dangerous to change: the order of the constants of enums, because their positions are what is
- * sent; and that a column refers to its sequence by a place in the program's list, which the codec
- * checks, so that nobody gets a number of the wrong one.
+ * <p>Do not reorder enum constants: the protocol encodes their positions. A column refers to its
+ * sequence by an index into the program's list; the codec validates that index, so that no value
+ * comes from the wrong sequence.
  */
 @NullMarked
 package io.nextval.wire.program;
