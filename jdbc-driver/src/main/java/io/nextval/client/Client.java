@@ -33,7 +33,8 @@ import java.util.concurrent.TimeUnit;
 /** One cluster, as all connections of the JVM share it; got from {@link Clients}. Any thread. */
 public final class Client {
     private static final String SAME_NUMBER =
-            "it may have a number; asked for again with the same key, it gets the same";
+            "the key may have been assigned a number; a retry with the same key"
+                    + " returns that number";
     private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
@@ -159,7 +160,12 @@ public final class Client {
     }
 
     private static ClientException ofSeveral(ClientException e, int others) {
-        return e.at(e.getMessage() + ", and the " + others + " behind it that create sequences", 0);
+        return e.at(
+                e.getMessage()
+                        + "; this also applies to the next "
+                        + others
+                        + " CREATE SEQUENCE statements",
+                0);
     }
 
     /**
@@ -375,14 +381,14 @@ public final class Client {
             throw new ClientException(
                     "54000",
                     Retry.NEVER,
-                    "a text of "
+                    "a statement of "
                             + text.length()
                             + " characters exceeds the limit of "
                             + ClientLimits.SQL_CHARS_MAX);
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new ClientException(
-                    "22021", Retry.NEVER, "the text has an unpaired surrogate character");
+                    "22021", Retry.NEVER, "the statement has an unpaired surrogate character");
         }
     }
 }

@@ -88,7 +88,7 @@ final class CombinedBatch implements Exchange.Receiver {
             fail(e);
             return true;
         } catch (RuntimeException | Error e) {
-            fail(new ClientException("XX000", Retry.UNKNOWN, "the driver failed: " + e, e));
+            fail(new ClientException("XX000", Retry.UNKNOWN, "internal driver error: " + e, e));
             return true;
         }
         if (reply != null && !(reply instanceof Granted)) {
@@ -105,7 +105,8 @@ final class CombinedBatch implements Exchange.Receiver {
     @Override
     public void granted(Link link, Granted granted, WakeList wakes) {
         if (granted.count() > size) {
-            throw new WireException(granted.count() + " values granted, " + size + " asked for");
+            throw new WireException(
+                    granted.count() + " values granted, but only " + size + " requested");
         }
         call.settle();
         sequence.drew(granted.sequenceId());

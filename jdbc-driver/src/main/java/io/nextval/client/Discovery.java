@@ -61,7 +61,7 @@ final class Discovery {
             }
             race.cancel("has not answered in time");
             if (race.await(System.nanoTime() + REFRESH_NANOS_MIN) == null) {
-                throw new Unreachable("none has answered in time", false);
+                throw new Unreachable("no node answered in time", false);
             }
         } catch (IOException e) {
             boolean mismatch = e instanceof Unreachable all && all.isMismatch();
@@ -229,7 +229,7 @@ final class Discovery {
         if (ask(link, deadline.nanos(), deadline)) {
             return link;
         }
-        IOException silent = new IOException("did not tell the topology");
+        IOException silent = new IOException("did not return the cluster topology");
         link.close(silent);
         throw silent;
     }

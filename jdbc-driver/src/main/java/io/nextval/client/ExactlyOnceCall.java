@@ -182,7 +182,9 @@ final class ExactlyOnceCall {
         long millis = System.currentTimeMillis() - begunMillis;
         if (millis > ClientLimits.RETRY_TIMEOUT_MILLIS_MAX) {
             throw request.unknown(
-                    "first sent " + millis / 1_000 + " s ago, which is too long to find out");
+                    "first sent "
+                            + millis / 1_000
+                            + " s ago, too long ago to determine the outcome");
         }
     }
 
@@ -217,7 +219,7 @@ final class ExactlyOnceCall {
                 return begin(owner, known, taken);
             }
             if (deadline.isOver()) {
-                reason = "too many earlier calls still wait for their answer";
+                reason = "too many earlier requests are still in flight";
                 return null;
             }
             owner.sessions().retire(known);

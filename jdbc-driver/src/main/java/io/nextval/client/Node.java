@@ -133,7 +133,7 @@ final class Node {
             lock.unlock();
         }
         if (!taken && link != found) {
-            found.close(new IOException("node " + id + " needs no other connection"));
+            found.close(new IOException("node " + id + " is already connected"));
         }
     }
 
@@ -187,7 +187,7 @@ final class Node {
             Race running = connecting;
             cluster.checkOpen();
             if (closed) {
-                throw new IOException("is not in use any more");
+                throw new IOException("is no longer in use");
             }
             if (running != null && !running.isOver()) {
                 return running;
@@ -207,7 +207,7 @@ final class Node {
         String found = opened.welcome().nodeId();
         if (!found.equals(id)) {
             cluster.adopt(opened);
-            throw new IOException("is node " + found + " and not " + id);
+            throw new IOException("is node " + found + ", expected " + id);
         }
         return opened;
     }

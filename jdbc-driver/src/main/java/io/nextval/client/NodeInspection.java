@@ -49,9 +49,9 @@ public record NodeInspection(Welcome welcome, Topology topology) {
                 return new NodeInspection(link.welcome(), topology);
             }
             link.abandon(exchange);
-            throw new IOException("did not tell the topology in time");
+            throw new IOException("did not return the cluster topology in time");
         } finally {
-            link.close(new IOException("the inspection is over"));
+            link.close(new IOException("the inspection has finished"));
         }
     }
 

@@ -128,8 +128,9 @@ final class SharedClient {
                                         Retry.NEVER,
                                         "jdbc:nextval:"
                                                 + embedded.kind()
-                                                + ": needs the server in this JVM; add the jar"
-                                                + " io.nextval:nextval-server to the class path"));
+                                                + ": requires the server in this JVM; add the"
+                                                + " jar io.nextval:nextval-server to the class"
+                                                + " path"));
     }
 
     /**

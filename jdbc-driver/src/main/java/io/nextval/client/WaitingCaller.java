@@ -132,7 +132,9 @@ final class WaitingCaller {
                         sequence.combiner().collect(this);
                     }
                     throw sequence.noAnswer(
-                            timeoutNanos, "earlier calls still wait for theirs", false);
+                            timeoutNanos,
+                            "earlier requests for this sequence are still in flight",
+                            false);
                 } else if (move(SENT, ABANDONED)) {
                     throw takeLead()
                             ? requireNonNull(batch).leaderTimedOut(this)

@@ -66,6 +66,8 @@ public final class NextvalDatabaseType extends BaseDatabaseType {
     }
 
     private static IllegalStateException notADatabase() {
-        return new IllegalStateException("a Nextval connection is of the database that it wraps");
+        return new IllegalStateException(
+                "this database type only provides the driver; Flyway must use the type"
+                        + " of the wrapped database");
     }
 }

@@ -32,17 +32,17 @@ final class Advice {
             return;
         }
         LOGGER.warning(
-                "the numbers of "
+                "the values of "
                         + definition.where()
                         + " are "
                         + Math.abs(step)
-                        + " apart, since the sequence "
+                        + " apart, because the Nextval sequence "
                         + sequence
-                        + " of the Nextval cluster has that step; @NextvalSequence takes many at"
-                        + " once from a sequence by 1. When no @SequenceGenerator draws from it any"
-                        + " more: ALTER SEQUENCE "
+                        + " has that increment; @NextvalSequence allocates blocks from a"
+                        + " sequence with increment 1. Once no @SequenceGenerator uses the"
+                        + " sequence, run ALTER SEQUENCE "
                         + sequence.readable()
-                        + " INCREMENT BY 1. If it is meant: incrementBy = "
+                        + " INCREMENT BY 1. If the increment is intended, set incrementBy = "
                         + step);
     }
 
@@ -52,16 +52,17 @@ final class Advice {
                         + definition.where()
                         + " up to "
                         + used
-                        + ", but the sequence "
+                        + ", but the Nextval sequence "
                         + definition.sequence()
-                        + " of the Nextval cluster gives "
+                        + " returns "
                         + next
-                        + " next, so inserts will fail for duplicate keys. While nobody draws from"
-                        + " it: SELECT setval('"
+                        + " next, so inserts will fail with duplicate keys. While the sequence"
+                        + " is not in use, run SELECT setval('"
                         + definition.sequence().readable().replace("'", "''")
                         + "', "
                         + used
-                        + "). Where a sequence begins that is yet to be created, startWith says");
+                        + "). For a sequence that does not exist yet, startWith sets the"
+                        + " first value");
     }
 
     /** Logs each warning that came with the number of a key, such as that the number is void. */
@@ -76,11 +77,11 @@ final class Advice {
 
     static void unseen(Definition definition, Exception cause) {
         LOGGER.warning(
-                "could not look for rows with "
+                "could not read the existing values of "
                         + definition.where()
-                        + ", beyond which its sequence "
+                        + ", after which its sequence "
                         + definition.sequence()
-                        + " has to begin; if there are any, say so by startWith: "
+                        + " must start; if the table has rows, set startWith: "
                         + cause.getMessage());
     }
 }

@@ -78,9 +78,9 @@ final class AttributeNumbers {
         if (tenant.isEmpty()) {
             throw new HibernateException(
                     definition.where()
-                            + ": the sequence "
+                            + ": the sequence name "
                             + definition.sequence()
-                            + " has a place for the tenant, but the session has none");
+                            + " contains {tenant}, but the session has no tenant");
         }
         SequenceName sequence = definition.sequence().withTenant(tenant);
         if (cluster.schemaAction() == SchemaAction.CREATE) {

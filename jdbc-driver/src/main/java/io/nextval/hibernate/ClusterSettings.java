@@ -47,7 +47,7 @@ record ClusterSettings(
                             + (url == null ? " nor " : " and ")
                             + DATA_SOURCE
                             + (url == null ? " is set" : " are set")
-                            + "; @NextvalSequence needs one of them to know the cluster");
+                            + "; @NextvalSequence requires exactly one of them");
         }
         String user = text(settings.get(USER));
         String password = text(settings.get(PASSWORD));
@@ -63,23 +63,23 @@ record ClusterSettings(
                     DATA_SOURCE
                             + " must be a javax.sql.DataSource object, but is a "
                             + source.getClass().getName()
-                            + "; no class is loaded and nothing is looked up by a name");
+                            + "; class names and JNDI names are not supported");
         }
         if (Stream.of(USER, PASSWORD).anyMatch(settings::containsKey)) {
             throw ClusterErrors.setting(
                     USER
                             + " and "
                             + PASSWORD
-                            + " belong to "
+                            + " apply only to "
                             + URL
-                            + "; a DataSource has its own login");
+                            + "; set the credentials on the DataSource instead");
         }
         if (ENTITIES_OWN.stream().anyMatch(each -> settings.get(each) == dataSource)) {
             throw ClusterErrors.setting(
                     DATA_SOURCE
-                            + " is the DataSource of the entities; an id is drawn while the"
-                            + " entity's connection is held, so a pool that is used for both can"
-                            + " lock itself up: use "
+                            + " is the DataSource of the entities; sharing a pool can deadlock,"
+                            + " because an id is drawn while the entity's connection is held."
+                            + " Use "
                             + URL
                             + ", which needs no pool");
         }

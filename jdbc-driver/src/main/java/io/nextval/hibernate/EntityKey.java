@@ -65,7 +65,7 @@ final class EntityKey {
                     where
                             + ": the key \""
                             + attribute
-                            + "\" is no attribute of "
+                            + "\" is not an attribute of "
                             + entity.getEntityName());
         }
         return entity.getPropertyTypes()[index];
@@ -80,14 +80,16 @@ final class EntityKey {
         if (key == null) {
             throw new HibernateException(
                     where
-                            + ": the attribute \""
+                            + ": the key attribute \""
                             + attribute
-                            + "\" is its key, and "
+                            + "\" "
                             + (value == null
                                     ? "must not be null"
                                     : isId(persister)
                                             ? "must not be null or unassigned; use an id that is known before the insert"
-                                            : "the entity that it refers to has no id yet; persist that entity first"));
+                                            : "refers to an entity that has no"
+                                                    + " id yet; persist that entity"
+                                                    + " first"));
         }
         return key;
     }

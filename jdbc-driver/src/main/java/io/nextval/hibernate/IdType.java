@@ -38,12 +38,12 @@ enum IdType {
             default ->
                     throw new MappingException(
                             where
-                                    + ": @NextvalSequence cannot give "
+                                    + ": @NextvalSequence cannot generate "
                                     + what
-                                    + " of "
+                                    + " of type "
                                     + type.getName()
-                                    + "; it can give long, int, short, BigInteger, BigDecimal and"
-                                    + " String");
+                                    + "; the supported types are long, int, short, BigInteger,"
+                                    + " BigDecimal and String");
         };
     }
 
@@ -59,11 +59,11 @@ enum IdType {
                             + value
                             + " of sequence "
                             + sequence
-                            + " does not fit into an id of "
+                            + " is outside the range of the attribute, "
                             + least
                             + " to "
                             + greatest
-                            + "; make the id a Long");
+                            + "; change its type to Long");
         }
         return switch (this) {
             case LONG -> value;

@@ -14,9 +14,9 @@ import java.lang.reflect.Member;
 import java.util.EnumSet;
 
 /**
- * Generates the number of an attribute that is not the id for {@link NextvalSequence}, when its
- * entity is inserted. As with a column's DEFAULT, a value that is there stays. Made and called by
- * Hibernate alone, by any thread.
+ * Generates the value of a non-id attribute that is annotated with {@link NextvalSequence}, when
+ * its entity is inserted. As with a column default, a value that is already set is kept. Only
+ * Hibernate creates and calls this class. Thread-safe.
  */
 public final class NextvalAttributeGenerator
         implements AnnotationBasedGenerator<NextvalSequence>, BeforeExecutionGenerator {
@@ -24,10 +24,10 @@ public final class NextvalAttributeGenerator
 
     private transient @Nullable AttributeNumbers numbers;
 
-    /** Whether 0 is what an attribute has that was never set. */
+    /** Whether the attribute is primitive, in which case 0 means that it is not set. */
     private boolean isPrimitive;
 
-    /** Called by Hibernate. */
+    /** Creates a generator; called by Hibernate. */
     public NextvalAttributeGenerator() {}
 
     @Override

@@ -11,17 +11,18 @@ import org.hibernate.mapping.Table;
 import org.hibernate.tool.schema.spi.Exporter;
 
 /**
- * The dialect of a connection to a Nextval cluster, found by {@link NextvalDialectResolver}. It
- * knows sequences, so {@code @SequenceGenerator} and the check of increments at the start work as
- * they do elsewhere. There are no tables: schema generation leaves them out.
+ * The Hibernate dialect for connections to a Nextval cluster, detected by {@link
+ * NextvalDialectResolver}. It supports sequences, so {@code @SequenceGenerator} and the increment
+ * check at startup work as with other databases. A cluster has no tables, so schema generation
+ * skips them.
  */
 public final class NextvalDialect extends Dialect {
-    /** For {@code hibernate.dialect}, where it cannot be found. */
+    /** Creates the dialect without a connection, for use with {@code hibernate.dialect}. */
     public NextvalDialect() {
         super(DatabaseVersion.make(0, 1));
     }
 
-    /** Of a connection's metadata. */
+    /** Creates the dialect from a connection's metadata. */
     public NextvalDialect(DialectResolutionInfo info) {
         super(info);
     }

@@ -5,11 +5,14 @@ import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolver;
 import org.jspecify.annotations.Nullable;
 
-/** Finds {@link NextvalDialect} for connections to a cluster; itself found by its service file. */
+/**
+ * Selects {@link NextvalDialect} for connections to a cluster. Hibernate finds this class through
+ * the service loader.
+ */
 public final class NextvalDialectResolver implements DialectResolver {
     private static final long serialVersionUID = 1L;
 
-    /** Called by the service loader. */
+    /** Creates an instance; called by the service loader. */
     public NextvalDialectResolver() {}
 
     @Override

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Looks, when a factory with {@link NextvalSequence} is built, whether each annotation has its
- * effect, and has the sequences put in place. Found by Hibernate through the service loader.
+ * Validates the uses of {@link NextvalSequence} when a session factory is built, and creates or
+ * validates their sequences according to the schema management settings. Hibernate finds this class
+ * through the service loader.
  */
 public final class NextvalMappings implements Integrator {
-    /** Called by the service loader. */
+    /** Creates an instance; called by the service loader. */
     public NextvalMappings() {}
 
     @Override
@@ -58,9 +59,9 @@ public final class NextvalMappings implements Integrator {
                     throw new MappingException(
                             each.where()
                                     + " has @NextvalSequence, but Hibernate generates no value"
-                                    + " there, so it would stay empty: it must be an attribute that"
-                                    + " is stored, annotated on the field or getter by which the"
-                                    + " entity is mapped, and not of a collection's elements");
+                                    + " there, so it would stay empty; put the annotation on the"
+                                    + " mapped field or getter of a persistent attribute that is"
+                                    + " not part of a collection element");
                 }
             }
             attributes.forEach(attribute -> checkKey(attribute, factory));

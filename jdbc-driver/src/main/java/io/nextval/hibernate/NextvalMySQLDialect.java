@@ -9,18 +9,20 @@ import org.hibernate.tool.schema.extract.internal.SequenceInformationExtractorMa
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 
 /**
- * Hibernate's dialect for MySQL with the sequences that a wrapping URL gives it, in the words that
- * MariaDB has for them; the wrapping driver takes them out. Without it {@code @SequenceGenerator}
- * is a table on MySQL. To be named by {@code hibernate.dialect}: it is never found by itself, since
- * generators of sequences that the URL does not list would lose their tables.
+ * Hibernate's MySQL dialect with support for the sequences that a wrapping URL provides. It
+ * generates MariaDB's sequence syntax, which the wrapping driver routes to the cluster. Without
+ * this dialect, Hibernate emulates {@code @SequenceGenerator} with a table on MySQL.
+ *
+ * <p>Select it with {@code hibernate.dialect}. It is never detected automatically, because
+ * generators whose sequences the URL does not list would lose their tables.
  */
 public final class NextvalMySQLDialect extends MySQLDialect {
-    /** Where there is no connection at the start. */
+    /** Creates the dialect for MySQL 8.0 when no connection is available at startup. */
     public NextvalMySQLDialect() {
         super(DatabaseVersion.make(8, 0));
     }
 
-    /** Of a connection's metadata. */
+    /** Creates the dialect from a connection's metadata. */
     public NextvalMySQLDialect(DialectResolutionInfo info) {
         super(info);
     }

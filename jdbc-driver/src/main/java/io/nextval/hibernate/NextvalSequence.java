@@ -9,8 +9,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives an entity's id, or another number of it, from a sequence of a Nextval cluster, whatever
- * database the entity is in:
+ * Generates an entity's id, or another numeric attribute, from a sequence of a Nextval cluster,
+ * whichever database stores the entity:
  *
  * <pre>{@code
  * @Id
@@ -18,16 +18,16 @@ import java.lang.annotation.Target;
  * private Long id;
  * }</pre>
  *
- * <p>The cluster is what the persistence property {@code nextval.url} says, with {@code
- * nextval.user} and {@code nextval.password}, or else {@code nextval.datasource}, a {@link
- * javax.sql.DataSource} of connections to it. The attribute may be long, int, short, their classes,
+ * <p>Specify the cluster with the persistence properties {@code nextval.url}, {@code nextval.user}
+ * and {@code nextval.password}, or set {@code nextval.datasource} to a {@link javax.sql.DataSource}
+ * for the cluster. The attribute's type must be long, int, short, one of their wrapper classes,
  * BigInteger, BigDecimal or String.
  *
- * <p>An id is there when the entity is persisted. Another attribute gets its number when the entity
- * is inserted, unless it has a value.
+ * <p>An id is assigned when the entity is persisted. Any other attribute is assigned when the
+ * entity is inserted, unless it already has a value.
  *
- * <p>Names are SQL's: folded to lower case unless they are in double quotes. In the name or the
- * schema, <code>{tenant}</code> stands for the session's tenant.
+ * <p>Names follow SQL rules: they are folded to lower case unless they are in double quotes. In the
+ * name or the schema, <code>{tenant}</code> is replaced by the session's tenant identifier.
  */
 @IdGeneratorType(NextvalSequenceGenerator.class)
 @ValueGenerationType(generatedBy = NextvalAttributeGenerator.class)
@@ -37,32 +37,33 @@ public @interface NextvalSequence {
     /** The sequence's name, without its schema. */
     String value();
 
-    /**
-     * The sequence's schema; if it is empty, the one that connections to the cluster begin with.
-     */
+    /** The sequence's schema. By default, the current schema of the connection to the cluster. */
     String schema() default "";
 
     /**
-     * How many ids this JVM takes at once, 1 to 10,000, for each entity and tenant. With more than
-     * 1, ids are unique, but not in order between JVMs, and those that a JVM had taken when it
-     * ended are lost. With 1, each id is drawn when it is asked for: in strict order over the
-     * cluster.
+     * The number of values that this JVM allocates at a time for each entity and tenant, from 1 to
+     * 10,000. With more than 1, ids are unique but not ordered across JVMs, and unused ids are lost
+     * when the JVM exits. With 1, each id is drawn on demand, in strict order across the cluster.
      */
     int allocationSize() default 50;
 
     /**
-     * The name of an attribute whose value is the key of the number: an entity with the same key
-     * gets the same number, also if the program died before it was inserted. It must be set by
-     * then, and each number is asked for by itself.
+     * The name of the attribute that holds an idempotency key. An entity with the same key gets the
+     * same number, even if the application crashed before the first insert. The key must be set
+     * before the number is generated, and each number takes a request of its own.
      *
-     * <p>The key is the value's {@code toString()}; for an association, that of its id; for bytes,
-     * PostgreSQL's hex format. A type without a stable text is refused at start-up.
+     * <p>The key is the value's {@code toString()}. For an association it is that of the target's
+     * id, and for a byte array it is PostgreSQL's hex format. A type without a stable string form
+     * is rejected at startup.
      */
     String key() default "";
 
-    /** The first value of a sequence that is created; it begins later if there are rows beyond. */
+    /**
+     * The start value, used when the sequence is created. If existing rows already have this value
+     * or a later one, the sequence starts after them.
+     */
     long startWith() default 1;
 
-    /** The distance of the values of a sequence that is created; not 0. */
+    /** The increment, used when the sequence is created. Must not be 0. */
     long incrementBy() default 1;
 }

@@ -20,12 +20,13 @@ import java.lang.reflect.Member;
 import java.util.Properties;
 
 /**
- * Generates the ids of one entity for {@link NextvalSequence}. Made and called by Hibernate alone,
- * by any thread.
+ * Generates the ids of an entity that uses {@link NextvalSequence}. Only Hibernate creates and
+ * calls this class. Thread-safe.
  *
- * <p>Why these interfaces: an {@code INSERT … SELECT} of HQL asks a generator for each row's id
- * only if it has an optimizer that is said to use an increment above 1, and says that the database
- * cannot compute ids by itself. The optimizer is asked for nothing else, and never used.
+ * <p>An HQL {@code INSERT … SELECT} calls a generator for each row only if the generator has an
+ * optimizer with an increment above 1 and reports that the database cannot generate the ids. This
+ * class implements the optimizer and bulk insertion interfaces only for that reason; the optimizer
+ * never generates a value.
  */
 public final class NextvalSequenceGenerator
         implements AnnotationBasedGenerator<NextvalSequence>,
@@ -40,7 +41,7 @@ public final class NextvalSequenceGenerator
     private transient IdType idType = IdType.LONG;
     private transient @Nullable AttributeNumbers numbers;
 
-    /** Called by Hibernate. */
+    /** Creates a generator; called by Hibernate. */
     public NextvalSequenceGenerator() {}
 
     @Override
@@ -58,8 +59,8 @@ public final class NextvalSequenceGenerator
     }
 
     /**
-     * Takes the type, unless it is a part of an embedded id, for which Hibernate 6 tells that of
-     * the whole.
+     * Records the id's type. For a part of an embedded id, Hibernate 6 passes the type of the whole
+     * id, so the declared type of the attribute is used instead.
      */
     @Override
     public void configure(Type type, Properties parameters, ServiceRegistry serviceRegistry) {

@@ -8,9 +8,9 @@ import org.hibernate.service.spi.ServiceRegistryImplementor;
 import java.util.Map;
 
 /**
- * Adds {@link NextvalCluster} to Hibernate's services, found by the service loader. It comes into
- * being when the first entity with {@link NextvalSequence} asks for it. {@link InsertStrategies}
- * changes nothing for other entities.
+ * Registers the Hibernate services that {@link NextvalSequence} needs. The service that connects to
+ * the cluster is created when the first annotated entity needs it, and other entities are not
+ * affected. Hibernate finds this class through the service loader.
  */
 public final class NextvalServices implements ServiceContributor {
     private static final class Initiator implements StandardServiceInitiator<NextvalCluster> {
@@ -26,7 +26,7 @@ public final class NextvalServices implements ServiceContributor {
         }
     }
 
-    /** Called by the service loader. */
+    /** Creates an instance; called by the service loader. */
     public NextvalServices() {}
 
     @Override

@@ -67,8 +67,8 @@ record SequenceName(String schema, String name) {
                             + what
                             + " '"
                             + text
-                            + "' has a dot or a quote; write the schema as schema = \"...\", and a"
-                            + " name that really has one in double quotes");
+                            + "' contains a dot or a quote; specify the schema with schema ="
+                            + " \"...\", or enclose the name in double quotes");
         }
         return trimmed.toLowerCase(Locale.ROOT);
     }

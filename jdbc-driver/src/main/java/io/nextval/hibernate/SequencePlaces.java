@@ -55,15 +55,15 @@ final class SequencePlaces {
                 return;
             }
         } catch (SQLException e) {
-            throw ClusterErrors.of("could not look for sequence " + name, e);
+            throw ClusterErrors.of("could not look up sequence " + name, e);
         }
         if (cluster.schemaAction() == SchemaAction.VALIDATE) {
             throw new SchemaManagementException(
                     "Schema validation: missing sequence ["
                             + name
-                            + "] in the Nextval cluster, of "
+                            + "] in the Nextval cluster, used by "
                             + users.get(0).definition().where()
-                            + "; create it there, or let hibernate.hbm2ddl.auto=update do it");
+                            + "; create it, or set hibernate.hbm2ddl.auto=update");
         }
         create(name, users);
     }

@@ -34,7 +34,7 @@ record ConnectionUrl(
     static final String CLUSTER = "jdbc:nextval://";
     private static final String MEMORY = "jdbc:nextval:mem:";
     private static final String EMBEDDED = "jdbc:nextval:embedded:";
-    private static final String HIDDEN = "a URL that cannot be read";
+    private static final String HIDDEN = "invalid URL";
     private static final int URL_CHARS_MAX = 8_192;
 
     /** With the default of connectTimeout this is as long as a server waits for a login. */
@@ -58,8 +58,9 @@ record ConnectionUrl(
         String head = question < 0 ? url : url.substring(0, question);
         if (hasMisplaced(url, head)) {
             throw Errors.badUrl(
-                    "user and password follow a question mark: ?user=…&password=…; other signs"
-                            + " @, &, ; and = before it are written %40, %26, %3B and %3D");
+                    "misplaced @, &, ; or =; specify credentials as"
+                            + " ?user=…&password=…, and encode these characters as %40, %26, %3B"
+                            + " and %3D before the question mark");
         }
         if (question >= 0) {
             parameters(url.substring(question + 1), values);
@@ -149,9 +150,9 @@ record ConnectionUrl(
     }
 
     /**
-     * How long who opens a connection waits for the cluster to come back. A caller who has said how
-     * long it may take is often a pool, whose borrowers wait just as long: half of it leaves them
-     * time to learn the reason.
+     * Returns how long a new connection waits for an unreachable cluster when the shared client
+     * already exists. A login timeout often comes from a pool whose borrowers wait equally long, so
+     * it is halved to let them see the cause of the failure.
      */
     long patienceNanos(int callersSeconds) {
         boolean limited = callersSeconds > 0 || DriverProperty.LOGIN_TIMEOUT.number(values) > 0;
@@ -221,7 +222,7 @@ record ConnectionUrl(
         }
         String schema = decode(path);
         if (schema.indexOf('/') >= 0) {
-            throw Errors.badUrl("the schema '" + schema + "' has a slash");
+            throw Errors.badUrl("the schema '" + schema + "' contains a slash");
         }
         put(values, DriverProperty.CURRENT_SCHEMA.key(), schema);
     }
@@ -247,7 +248,7 @@ record ConnectionUrl(
         for (Map.Entry<Object, Object> entry : properties.entrySet()) {
             Object value = entry.getValue();
             if (!(entry.getKey() instanceof String key)) {
-                throw Errors.badProperty("the connection properties have a name that is no text");
+                throw Errors.badProperty("a connection property name is not a String");
             }
             if (value instanceof Number || value instanceof Boolean) {
                 put(values, key, value.toString());
@@ -257,7 +258,7 @@ record ConnectionUrl(
                                 + known(key).key()
                                 + " is a "
                                 + value.getClass().getSimpleName()
-                                + ", but must be a text, a number or a Boolean");
+                                + ", but must be a String, a Number or a Boolean");
             }
         }
     }
@@ -268,9 +269,9 @@ record ConnectionUrl(
             throw Errors.badProperty(
                     "unknown connection property '"
                             + key
-                            + "'; the nearest known one is '"
+                            + "'; did you mean '"
                             + DriverProperty.nearest(key).key()
-                            + "'");
+                            + "'?");
         }
         return property;
     }
@@ -328,14 +329,15 @@ record ConnectionUrl(
         } catch (NumberFormatException e) {
             // reported below
         }
-        throw Errors.badUrl("the port '" + text + "' of '" + host + "' is not 1 to 65535");
+        throw Errors.badUrl(
+                "the port '" + text + "' of '" + host + "' is not a number from 1 to 65535");
     }
 
     private static String decode(String text) throws SQLException {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw Errors.badUrl("it has a bad percent sign; two hexadecimal digits must follow");
+            throw Errors.badUrl("invalid percent-encoding: two hexadecimal digits must follow %");
         }
     }
 }

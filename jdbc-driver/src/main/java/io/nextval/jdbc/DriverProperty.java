@@ -16,114 +16,148 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * The settings of a connection, from the URL's parameters or the Properties. Everything that lists
- * them is derived from here.
+ * The connection properties, which can be set as URL parameters, in {@link Properties} or on a data
+ * source. The driver's {@link DriverPropertyInfo} and the table in the manual are generated from
+ * this enum; {@link #doc()} describes each property.
  */
 public enum DriverProperty {
-    USER("user", "", Kind.TEXT, 0, 63, "The user to connect as."),
+    /** The user name. */
+    USER("user", "", Kind.TEXT, 0, 63, "The user name to connect as."),
+    /** The user's password. */
     PASSWORD(
             "password",
             "",
             Kind.SECRET,
             0,
             1_000,
-            "The user's password, for servers that ask for one. Never sent as it is, and shown"
-                    + " nowhere."),
+            "The user's password, if the server requires authentication. The driver"
+                    + " uses SCRAM, so it never sends the password itself, and it never displays"
+                    + " it."),
+    /** The schema, or comma-separated schemas, for unqualified names. */
     CURRENT_SCHEMA(
             "currentSchema",
             "public",
             Kind.SCHEMAS,
             1,
             63,
-            "The schema of names that are written without one; the URL's path says the same. Several"
-                    + " with commas are searched in order, as by SET search_path."),
+            "The schema for unqualified names; can also be given as the URL's path. A"
+                    + " comma-separated list is searched in order, as with SET search_path."),
+    /** The application name that the session and the audit log show. */
     APPLICATION_NAME(
             "applicationName",
             "",
             Kind.TEXT,
             0,
             63,
-            "What the program calls itself: for getClientInfo and SHOW application_name, and for"
-                    + " the server's audit log, which names who opened the shared socket."),
+            "The application name that getClientInfo and SHOW application_name return."
+                    + " The server's audit log shows the name of the connection that opened the"
+                    + " shared socket."),
+    /** The timeout for the TCP connection to one host, in milliseconds. */
     CONNECT_TIMEOUT(
             "connectTimeout",
             "2000",
             Kind.NUMBER,
             1,
             600_000,
-            "Milliseconds in which a host must accept a connection. TLS and the login may take it up"
-                    + " to five times as long."),
+            "Timeout in milliseconds for the TCP connection to one host. The whole"
+                    + " attempt, including TLS and authentication, may take five times as long."),
+    /** The timeout for opening a connection, across all hosts and retries, in seconds. */
     LOGIN_TIMEOUT(
             "loginTimeout",
             "0",
             Kind.NUMBER,
             0,
             DriverProperty.LOGIN_SECONDS_MAX,
-            "Seconds to get a connection in all, over all hosts and tries. 0 for the login timeout"
-                    + " of DriverManager or, if that is 0 too, for retryTimeout. If the cluster is"
-                    + " lost while connections are open, half of what is said here or there."),
+            "Timeout in seconds for opening a connection, across all hosts and"
+                    + " retries. If 0, DriverManager's login timeout applies; if that is also 0,"
+                    + " retryTimeout applies. If the JVM already has connections to the cluster"
+                    + " and no node is reachable, a new connection fails after half the login"
+                    + " timeout, so that a pool can report the cause before its own timeout;"
+                    + " retryTimeout is not halved."),
+    /** The connection's initial network timeout, in milliseconds. */
     SOCKET_TIMEOUT(
             "socketTimeout",
             "0",
             Kind.NUMBER,
             0,
             ClientLimits.RETRY_TIMEOUT_MILLIS_MAX,
-            "Milliseconds that a statement waits for servers at most, if that is less than"
-                    + " retryTimeout; what Connection.getNetworkTimeout begins with. 0 for no"
-                    + " limit but retryTimeout."),
+            "Timeout in milliseconds for a statement to wait for the cluster, and the"
+                    + " initial value of Connection.getNetworkTimeout. If it is 0 or greater"
+                    + " than retryTimeout, retryTimeout applies."),
+    /** How long a statement is retried before it fails, in milliseconds. */
     RETRY_TIMEOUT(
             "retryTimeout",
             "60000",
             Kind.NUMBER,
             1,
             ClientLimits.RETRY_TIMEOUT_MILLIS_MAX,
-            "Milliseconds for which a statement is retried on any node before it fails. Below the"
-                    + " servers' ticket retention of 600 s."),
+            "Time in milliseconds for which a statement is retried, on any node,"
+                    + " before it fails. The maximum is half of the 600 s for which servers"
+                    + " deduplicate retries."),
+    /** How long a node may be unresponsive before the driver fails over, in milliseconds. */
     ANSWER_TIMEOUT(
             "answerTimeout",
             "1500",
             Kind.NUMBER,
             20,
             60_000,
-            "Milliseconds for which a node may stay silent before its requests go elsewhere."),
+            "Time in milliseconds after which the driver treats a node that does not"
+                    + " respond as failed and sends its requests to another node."),
+    /** Whether TCP keepalive is enabled. */
     TCP_KEEP_ALIVE(
             "tcpKeepAlive",
             "true",
             Kind.FLAG,
             0,
             0,
-            "Whether the system probes idle connections: true or false."),
+            "Whether to enable TCP keepalive, which detects broken idle connections."),
+    /** The TLS mode: {@code verify-full}, {@code require} or {@code disable}. */
     TLS(
             "tls",
             "",
             Kind.CHOICE,
             "verify-full,require,disable",
-            "verify-full encrypts and checks the server's certificate and host name; require"
-                    + " encrypts; disable does not. If it is not said, verify-full holds, but"
-                    + " loopback addresses are reached without TLS unless a file is given."),
+            "verify-full uses TLS and verifies the server's certificate and host name."
+                    + " require uses TLS, and verifies the certificate only if tlsRootCert is"
+                    + " set. disable does not use TLS. The default is verify-full, but disable"
+                    + " for loopback addresses if none of tlsRootCert, tlsCert and tlsKey is"
+                    + " set."),
+    /** The PEM file with the CA certificates that verify the server. */
     TLS_ROOT_CERT(
             "tlsRootCert",
             "",
             Kind.TEXT,
             0,
             4_096,
-            "PEM file with the certificates that may sign a server's. Without one, those of the"
-                    + " JVM."),
+            "Path of a PEM file with the CA certificates that verify the server's"
+                    + " certificate. The default is the JVM's trust store."),
+    /** The PEM file with the client certificate. */
     TLS_CERT(
             "tlsCert",
             "",
             Kind.TEXT,
             0,
             4_096,
-            "PEM file with the client's certificate, for servers that ask for one."),
-    TLS_KEY("tlsKey", "", Kind.TEXT, 0, 4_096, "PEM file with the private key of tlsCert."),
+            "Path of a PEM file with the client certificate, for servers that require"
+                    + " one. Requires tlsKey."),
+    /** The PEM file with the client certificate's private key. */
+    TLS_KEY(
+            "tlsKey",
+            "",
+            Kind.TEXT,
+            0,
+            4_096,
+            "Path of a PEM file with the private key of tlsCert, in unencrypted PKCS#8"
+                    + " format."),
+    /** The SCRAM channel binding mode: {@code prefer}, {@code require} or {@code disable}. */
     CHANNEL_BINDING(
             "channelBinding",
             "prefer",
             Kind.CHOICE,
             "prefer,require,disable",
-            "Whether a login is bound to its TLS connection: prefer does it if the server can,"
-                    + " require refuses a server that cannot.");
+            "Whether SCRAM authentication is bound to the TLS connection. prefer uses"
+                    + " channel binding if the server supports it, require rejects a server that"
+                    + " does not, and disable never uses it.");
 
     static final int LOGIN_SECONDS_MAX = 600;
 
@@ -169,16 +203,17 @@ public enum DriverProperty {
         this.doc = doc;
     }
 
-    /** The name in URLs and Properties. */
+    /** Returns the property's name in URLs and {@link Properties}. */
     public String key() {
         return key;
     }
 
+    /** Returns the default value, or an empty string if there is none. */
     public String defaultValue() {
         return defaultValue;
     }
 
-    /** One or two sentences for people. */
+    /** Returns the property's description. */
     public String doc() {
         return doc;
     }
@@ -192,7 +227,7 @@ public enum DriverProperty {
         return null;
     }
 
-    /** The property whose name differs from {@code key} in the shortest stretch. */
+    /** Returns the property whose name is most similar to {@code key}. */
     static DriverProperty nearest(String key) {
         DriverProperty nearest = USER;
         int least = Integer.MAX_VALUE;
@@ -207,7 +242,7 @@ public enum DriverProperty {
         return nearest;
     }
 
-    /** How much of the longer name lies between what both begin and what both end with. */
+    /** Returns the length of the longer name without the common prefix and suffix. */
     private static int differing(String one, String other) {
         int shorter = Math.min(one.length(), other.length());
         int begin = 0;
@@ -222,7 +257,7 @@ public enum DriverProperty {
         return Math.max(one.length(), other.length()) - begin - end;
     }
 
-    /** The values among these that are right. */
+    /** Returns the valid values among the given properties. */
     static Map<DriverProperty, String> right(Properties given) {
         Map<DriverProperty, String> right = new EnumMap<>(DriverProperty.class);
         for (DriverProperty property : values()) {
@@ -234,7 +269,7 @@ public enum DriverProperty {
         return right;
     }
 
-    /** What is wrong with the value, or null. */
+    /** Returns why the value is invalid, or null if it is valid. */
     @Nullable String complaint(String value) {
         return switch (kind) {
             case NUMBER -> isNumberInRange(value) ? null : "must be a number from " + range();
@@ -245,7 +280,8 @@ public enum DriverProperty {
             case SCHEMAS -> {
                 List<String> names = SearchPath.of(value);
                 if (names == null) {
-                    yield "must be names of schemas with commas; in double quotes if need be";
+                    yield "must be a comma-separated list of schema names, in double"
+                            + " quotes where necessary";
                 }
                 yield names.stream()
                         .map(this::textComplaint)
@@ -259,14 +295,14 @@ public enum DriverProperty {
 
     private @Nullable String textComplaint(String value) {
         if (!Texts.isSendable(value)) {
-            return "must have no unpaired surrogate character";
+            return "must not contain an unpaired surrogate character";
         }
         return value.length() >= min && value.length() <= max
                 ? null
                 : "must have " + range() + " characters";
     }
 
-    /** The value as a message may show it. */
+    /** Formats the value for a message, hiding secrets. */
     String shown(String value) {
         return kind == Kind.SECRET ? "(hidden)" : "'" + value + "'";
     }
@@ -286,7 +322,7 @@ public enum DriverProperty {
     DriverPropertyInfo info(Map<DriverProperty, String> values) {
         DriverPropertyInfo info =
                 new DriverPropertyInfo(key, kind == Kind.SECRET ? "" : text(values));
-        info.description = doc + (kind == Kind.NUMBER ? " From " + range() + "." : "");
+        info.description = doc + (kind == Kind.NUMBER ? " Range: " + range() + "." : "");
         info.required = false;
         if (!choices.isEmpty()) {
             info.choices = choices.split(",", -1);
@@ -294,7 +330,7 @@ public enum DriverProperty {
         return info;
     }
 
-    /** What values there may be, for people. */
+    /** Describes the allowed values. */
     String allowed() {
         return switch (kind) {
             case FLAG, CHOICE -> choices.replace(",", ", ").replaceFirst(", (?=[^,]*$)", " or ");
@@ -303,7 +339,7 @@ public enum DriverProperty {
         };
     }
 
-    /** Which of its choices the value is, from 0; -1 for none. */
+    /** Returns the index of the value among the choices, or -1. */
     int choice(String value) {
         return Arrays.asList(choices.split(",", -1)).indexOf(value);
     }

@@ -18,10 +18,10 @@ import java.util.logging.Logger;
 import javax.sql.CommonDataSource;
 
 /**
- * What the data sources have in common: where to connect to, and one bean property for each {@link
- * DriverProperty}, of the same name. Values are checked when a connection is asked for. It is set
- * up by one thread and may then be used by any. Serialized, it holds the password; its text does
- * not.
+ * The base class of the data sources: the cluster's address, and a bean property for each {@link
+ * DriverProperty}. Values are validated when a connection is requested. Configure a data source in
+ * one thread; after that it is thread-safe. The serialized form contains the password, but {@link
+ * #toString} does not.
  */
 abstract class NextvalCommonDataSource implements CommonDataSource, Serializable {
     private static final long serialVersionUID = 1L;
@@ -34,9 +34,9 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
     private transient @Nullable PrintWriter logWriter;
 
     /**
-     * The whole URL; what it says comes before all other properties. Empty if not set. With a
-     * wrapping URL, {@code user} and {@code password} are the database's, and all other properties
-     * are of the connection to the cluster.
+     * Returns the JDBC URL, or an empty string if it is not set. Settings in the URL take
+     * precedence over the other properties. With a wrapping URL, {@code user} and {@code password}
+     * apply to the database, and all other properties apply to the connection to the cluster.
      */
     public String getUrl() {
         return url;
@@ -46,7 +46,9 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         this.url = url == null ? "" : url;
     }
 
-    /** Hosts, separated by commas, each with a port or without; used if there is no URL. */
+    /**
+     * Returns the comma-separated hosts, each with an optional port. Used only if no URL is set.
+     */
     public String getServerName() {
         return serverName;
     }
@@ -55,7 +57,7 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         this.serverName = serverName == null ? "localhost" : serverName;
     }
 
-    /** The port of the hosts that have none of their own; 0 for the usual one. */
+    /** Returns the port for hosts that specify none; 0 means the default port. */
     public int getPortNumber() {
         return portNumber;
     }
@@ -64,7 +66,7 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         this.portNumber = portNumber;
     }
 
-    /** A text for people. */
+    /** Returns the description of this data source, which the driver does not use. */
     public String getDescription() {
         return description;
     }
@@ -195,13 +197,16 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         put(DriverProperty.CHANNEL_BINDING, value);
     }
 
-    /** Seconds; see {@link DriverProperty#LOGIN_TIMEOUT}. */
+    /** Returns the login timeout in seconds; see {@link DriverProperty#LOGIN_TIMEOUT}. */
     @Override
     public int getLoginTimeout() throws SQLException {
         return Integer.parseInt(text(DriverProperty.LOGIN_TIMEOUT));
     }
 
-    /** More than the greatest one is taken as that: pools give their own, of whatever length. */
+    /**
+     * Sets the login timeout in seconds. A value above 600 is reduced to 600 instead of being
+     * rejected, because connection pools pass their own timeout.
+     */
     @Override
     public void setLoginTimeout(int seconds) throws SQLException {
         int taken = Math.min(seconds, DriverProperty.LOGIN_SECONDS_MAX);
@@ -213,7 +218,7 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         return logWriter;
     }
 
-    /** Kept and given back; nothing is written to it. */
+    /** Stores the log writer. The driver never writes to it. */
     @Override
     public void setLogWriter(@Nullable PrintWriter writer) throws SQLException {
         logWriter = writer;
@@ -229,14 +234,14 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         throw Errors.unsupported("CommonDataSource.createShardingKeyBuilder");
     }
 
-    /** The class and the URL without its parameters, so no password. */
+    /** Returns the class name and the URL without its parameters, which may contain a password. */
     @Override
     public String toString() {
         String shown = isWrapping() ? Routing.shown(url) : ConnectionUrl.shown(url());
         return getClass().getSimpleName() + '[' + shown + ']';
     }
 
-    /** Whether the URL is a database's, with the wrapping driver before it. */
+    /** Returns whether the URL is a wrapping URL. */
     final boolean isWrapping() {
         return Routing.isOurs(url);
     }
@@ -259,7 +264,7 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         return properties;
     }
 
-    /** What the properties say, with this user and password instead if given. */
+    /** Parses the properties; a non-null {@code user} overrides the configured credentials. */
     final ConnectionUrl target(@Nullable String user, @Nullable String password)
             throws SQLException {
         Properties properties = new Properties();
@@ -269,11 +274,11 @@ abstract class NextvalCommonDataSource implements CommonDataSource, Serializable
         String text = url();
         if (isWrapping()) {
             throw Errors.badUrl(
-                    "the property url is a wrapping one, of a database and a cluster; use"
-                            + " NextvalDataSource or a pool for it");
+                    "this data source does not support wrapping URLs; use"
+                            + " NextvalDataSource, with a connection pool if needed");
         }
         if (!ConnectionUrl.isOurs(text)) {
-            throw Errors.badUrl("the property url is not one of a Nextval server");
+            throw Errors.badUrl("the property url is not a Nextval URL");
         }
         ConnectionUrl parsed = ConnectionUrl.parse(text, properties);
         return user == null ? parsed : parsed.as(user, password == null ? "" : password);

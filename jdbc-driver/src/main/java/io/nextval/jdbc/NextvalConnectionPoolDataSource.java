@@ -11,7 +11,10 @@ import javax.sql.ConnectionPoolDataSource;
 import javax.sql.PooledConnection;
 import javax.sql.PooledConnectionBuilder;
 
-/** Makes connections for pools that want to be told when theirs are closed or fail. */
+/**
+ * A data source for connection pools that use {@link PooledConnection} to be notified when a
+ * connection is closed or fails. It does not support wrapping URLs.
+ */
 public final class NextvalConnectionPoolDataSource extends NextvalCommonDataSource
         implements ConnectionPoolDataSource {
     private static final long serialVersionUID = 1L;

@@ -13,9 +13,9 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 /**
- * Opens connections as the driver does, to a cluster or by a wrapping URL to a database. Those to a
- * cluster are light and share a client, so without a pool too, opening one costs no handshake while
- * another is open.
+ * A data source that connects to a cluster or, with a wrapping URL, to a database. Connections to a
+ * cluster are lightweight and share their sockets, so even without a pool a new connection needs no
+ * handshake while another one is open.
  */
 public final class NextvalDataSource extends NextvalCommonDataSource implements DataSource {
     private static final long serialVersionUID = 1L;

@@ -23,16 +23,20 @@ import java.util.Properties;
 import java.util.logging.Logger;
 
 /**
- * The driver, found by {@link DriverManager} through its service file. Any thread. URLs with
- * another database's name behind {@code jdbc:nextval:} are the wrapping driver's.
+ * The Nextval JDBC driver. {@link DriverManager} finds it through its service file. Thread-safe.
+ *
+ * <p>If another database's URL follows {@code jdbc:nextval:}, as in {@code
+ * jdbc:nextval:postgresql://…}, the driver wraps a connection to that database and routes
+ * statements about the listed sequences to the cluster.
  */
 public final class NextvalDriver implements Driver {
     /** The parent of all loggers of the driver. */
     static final String LOGGER = "io.nextval";
 
     /**
-     * For the wrapping driver, which is to know of a wrong address before it needs the cluster. It
-     * connects when it has a statement, which waits for the nodes and says where they are missing.
+     * The wrapping driver's access to the cluster. It can validate the cluster's address without
+     * connecting. The wrapping driver connects when a statement first needs the cluster; that
+     * statement waits for the nodes and reports those that are unreachable.
      */
     static final ClusterDriver CLUSTER =
             new ClusterDriver() {
@@ -62,7 +66,7 @@ public final class NextvalDriver implements Driver {
         }
     }
 
-    /** Called by the service loader. */
+    /** Creates the driver; called by the service loader. */
     public NextvalDriver() {}
 
     @Override
@@ -80,7 +84,10 @@ public final class NextvalDriver implements Driver {
         return open(ConnectionUrl.parse(url, info), DriverManager.getLoginTimeout());
     }
 
-    /** Connects, within as many seconds unless the URL says how many; 0 for no word on it. */
+    /**
+     * Opens a connection. {@code loginSeconds} applies unless the URL sets a login timeout; 0 means
+     * not set.
+     */
     static NextvalConnection open(ConnectionUrl url, int loginSeconds) throws SQLException {
         return connection(url, lease(url, loginSeconds));
     }
@@ -89,7 +96,7 @@ public final class NextvalDriver implements Driver {
         return new NextvalConnection(url.connection(), lease.client(), lease::close);
     }
 
-    /** The shared client, once a node can be reached by it. */
+    /** Leases the shared client and waits until it can reach a node. */
     static Clients.Lease lease(ConnectionUrl url, int loginSeconds) throws SQLException {
         Clients.Lease lease = lightLease(url, loginSeconds);
         boolean reached = false;
@@ -106,7 +113,7 @@ public final class NextvalDriver implements Driver {
         }
     }
 
-    /** The same, which looks for the nodes only if nobody has the client yet. */
+    /** Leases the shared client; contacts the nodes only if the client is new. */
     private static Clients.Lease lightLease(ConnectionUrl url, int loginSeconds)
             throws SQLException {
         try {
@@ -125,8 +132,9 @@ public final class NextvalDriver implements Driver {
     }
 
     /**
-     * All properties, with the values that the URL and {@code info} give; never the password. Tools
-     * ask this to learn what to ask their users for, so a URL may be half filled.
+     * Returns all connection properties, with the values from the URL and {@code info}, except the
+     * password. The URL may be incomplete, because tools call this method to find out what to
+     * prompt for.
      */
     @Override
     public DriverPropertyInfo[] getPropertyInfo(@Nullable String url, @Nullable Properties info)

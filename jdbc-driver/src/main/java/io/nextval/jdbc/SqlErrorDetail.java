@@ -9,21 +9,22 @@ import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 
 /**
- * The parts of an error, for those who show it in their own way; the exception's own message has
- * them all in one text.
+ * The fields of an error, for applications that format errors themselves. The exception's message
+ * combines them in one string.
  *
  * @param sqlState the SQLSTATE
- * @param message what is wrong, without the parts below
- * @param detail more about it, or empty
- * @param hint what to do about it, or empty
- * @param position 1-based character of the SQL text, 0 for none
+ * @param message the primary message, without the detail, hint and position
+ * @param detail additional information, or an empty string
+ * @param hint a suggested action, or an empty string
+ * @param position the 1-based character position in the SQL string, or 0 if there is none
  */
 public record SqlErrorDetail(
         String sqlState, String message, String detail, String hint, int position) {
 
     /**
-     * The parts of an exception of this driver, for a batch those of the statement that failed; for
-     * any other its state and message.
+     * Extracts the fields of an exception. For a failed batch, these are the fields of the
+     * statement that failed. For an exception from another driver, only the SQLSTATE and the
+     * message are set.
      */
     public static SqlErrorDetail of(SQLException error) {
         if (error instanceof BatchUpdateException && error.getCause() instanceof SQLException own) {

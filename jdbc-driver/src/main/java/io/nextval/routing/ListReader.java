@@ -63,10 +63,10 @@ final class ListReader {
         }
         if (at < list.length() && NEVER_PLAIN.indexOf(list.charAt(at)) >= 0) {
             throw new IllegalArgumentException(
-                    "there is a "
+                    "unexpected character "
                             + list.charAt(at)
-                            + " in it; * stands for any characters, and a name that has others than"
-                            + " letters, digits and _ is written in double quotes");
+                            + "; use * as the wildcard, and double quotes around a name that"
+                            + " contains characters other than letters, digits and _");
         }
         return list.substring(start, at).toLowerCase(Locale.ROOT);
     }

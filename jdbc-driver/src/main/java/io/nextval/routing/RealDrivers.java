@@ -45,7 +45,7 @@ final class RealDrivers {
 
     static SQLException none(RoutingUrl url) {
         return RoutingErrors.badUrl(
-                "no driver on the class path takes " + url + " (put the database's driver there)");
+                "no driver on the class path accepts " + url + " (add the database's driver)");
     }
 
     private static List<Driver> accepting(String realUrl) {

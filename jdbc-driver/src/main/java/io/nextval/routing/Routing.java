@@ -72,20 +72,28 @@ public final class Routing {
             }
             all.add(each);
         }
-        all.add(own("nextval.cluster", parsed.clusterUrl(), "The cluster's hosts, with commas."));
+        all.add(
+                own(
+                        "nextval.cluster",
+                        parsed.clusterUrl(),
+                        "Comma-separated list of the cluster's hosts, each as host or host:port."));
         all.add(
                 own(
                         "nextval.sequences",
                         parsed.sequences(),
-                        "Names of the sequences that are global, with commas; * stands for any"
-                                + " characters."));
-        all.add(own("nextval.schema", parsed.schema(), "The cluster's schema."));
+                        "Comma-separated names of the global sequences, which the"
+                                + " cluster serves; * matches any characters."));
+        all.add(
+                own(
+                        "nextval.schema",
+                        parsed.schema(),
+                        "The cluster's schema for unqualified sequence names."));
         all.add(
                 own(
                         "nextval.owner",
                         Boolean.toString(parsed.owner()),
-                        "Whether the application may drop and restart sequences that applications"
-                                + " of other databases draw from."));
+                        "Whether the application may drop and restart sequences that"
+                                + " applications of other databases use."));
         for (DriverPropertyInfo each : cluster(nextval, parsed)) {
             each.name = "nextval." + each.name;
             all.add(each);

@@ -40,22 +40,22 @@ public final class RoutingErrors {
         return new SQLDataException(reason, "22023");
     }
 
+    /** Rejects a statement; {@code reason} is the complete message. */
     public static SQLException refused(String reason) {
-        return new SQLFeatureNotSupportedException(reason + " is not supported", "0AX00");
+        return new SQLFeatureNotSupportedException(reason, "0AX00");
     }
 
     public static SQLException unsupported(String what) {
-        return new SQLFeatureNotSupportedException(what + " is not supported", "0AX00");
+        return refused(what + " is not supported");
     }
 
     public static SQLException severalRows(GlobalName sequence, String count) {
         return new SQLFeatureNotSupportedException(
-                "the statement would give "
+                "the statement was rolled back because it would give "
                         + count
-                        + " rows one and the same number of the global sequence "
+                        + " rows the same number of the global sequence "
                         + sequence
-                        + ", and was undone; change one row with each statement. It is not"
-                        + " supported",
+                        + "; change one row per statement",
                 "0AX00");
     }
 
@@ -63,18 +63,19 @@ public final class RoutingErrors {
         return refused(
                 "the global sequence "
                         + sequence
-                        + " beside the function "
+                        + " is not supported together with the function "
                         + function
-                        + ", which may return several rows, all with the same number: draw the"
-                        + " numbers first, by SELECT nextval('s') FROM generate_series(1, n), and"
-                        + " bind them. It");
+                        + ", which may return several rows that would all get the same number;"
+                        + " draw the numbers first with SELECT nextval('s') FROM"
+                        + " generate_series(1, n), and bind them");
     }
 
     public static SQLException guessedKeys() {
-        return unsupported(
-                "getGeneratedKeys after a statement of several rows with numbers of a global"
-                        + " sequence, whose keys MySQL's driver can only guess (a batch is such a"
-                        + " statement with rewriteBatchedStatements=true),");
+        return refused(
+                "getGeneratedKeys is not supported after a multi-row statement that"
+                        + " uses a global sequence, because MySQL's driver can only guess the"
+                        + " keys (with rewriteBatchedStatements=true, a batch is such a"
+                        + " statement)");
     }
 
     /** What the cluster reports, for who holds a connection of a database. */

@@ -65,30 +65,32 @@ public record RoutingUrl(
         int colon = realUrl.indexOf(':', "jdbc:".length());
         if (colon <= "jdbc:".length()) {
             throw RoutingErrors.badUrl(
-                    "behind jdbc:nextval: there must be //, mem:, embedded: or a database's URL");
+                    "jdbc:nextval: must be followed by //, mem:, embedded: or a"
+                            + " database's URL");
         }
         if (realUrl.startsWith(PREFIX)) {
-            throw RoutingErrors.badUrl("the database's URL is one of Nextval itself");
+            throw RoutingErrors.badUrl("the wrapped URL must not be a Nextval URL");
         }
         String schema = removed(own, "schema", "public");
         String address = removed(own, "cluster", "");
         if (address.isBlank()) {
             throw RoutingErrors.badUrl(
-                    "nextval.cluster is missing: name the cluster's hosts" + question(url));
+                    "nextval.cluster is missing: specify the cluster's hosts" + question(url));
         }
         String clusterUrl = cluster(address);
         String sequences = removed(own, "sequences", "");
         if (sequences.isBlank()) {
             throw RoutingErrors.badUrl(
-                    "nextval.sequences is missing: list the names of the sequences that are global;"
-                            + " * is all of them");
+                    "nextval.sequences is missing: list the names of the global"
+                            + " sequences, or * for all");
         }
         if (schema.isBlank()) {
             throw RoutingErrors.badUrl("nextval.schema is empty");
         }
         String owner = removed(own, "owner", "false");
         if (!owner.equals("true") && !owner.equals("false")) {
-            throw RoutingErrors.badArgument("nextval.owner is true or false, not '" + owner + "'");
+            throw RoutingErrors.badArgument(
+                    "nextval.owner must be true or false, not '" + owner + "'");
         }
         boolean owns = owner.equals("true");
         return new RoutingUrl(realUrl, real, clusterUrl, own, schema, sequences, owns);
@@ -164,10 +166,13 @@ public record RoutingUrl(
                             URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             throw RoutingErrors.badUrl(
-                    OWN + name + " has a bad percent sign; two hexadecimal digits must follow");
+                    OWN
+                            + name
+                            + " has invalid percent-encoding: two hexadecimal digits"
+                            + " must follow %");
         }
         if (before != null) {
-            throw RoutingErrors.badUrl(OWN + name + " is there twice");
+            throw RoutingErrors.badUrl(OWN + name + " is specified twice");
         }
     }
 
@@ -183,8 +188,8 @@ public record RoutingUrl(
     private static String cluster(String address) throws SQLException {
         if (address.indexOf('?') >= 0) {
             throw RoutingErrors.badUrl(
-                    "nextval.cluster has a question mark; say properties of the cluster as"
-                            + " nextval.NAME=value");
+                    "nextval.cluster contains a question mark; specify properties of"
+                            + " the cluster as nextval.NAME=value");
         }
         boolean embedded = address.startsWith("mem:") || address.startsWith("embedded:");
         if (embedded || address.startsWith("//")) {

@@ -221,12 +221,12 @@ class LoginTest {
 
     @ParameterizedTest
     @CsvSource({
-        "2000000000, asks for 2000000000 rounds of hashing at the login",
-        "600001, allowed are 4096 to 600000",
-        "4095, asks for 4095 rounds of hashing",
-        "0, its login is malformed",
-        "-1, its login is malformed",
-        "many, its login is malformed",
+        "2000000000, requests 2000000000 SCRAM iterations",
+        "600001, the allowed range is 4096 to 600000",
+        "4095, requests 4095 SCRAM iterations",
+        "0, sent a malformed SCRAM message",
+        "-1, sent a malformed SCRAM message",
+        "many, sent a malformed SCRAM message",
     })
     void refusesAServerThatAsksForTooMuchOrTooLittleHashing(String iterations, String message) {
         login.iterations(iterations);
@@ -256,7 +256,9 @@ class LoginTest {
         ask(new ScriptedLogin(PASSWORD, "PLAIN", "SCRAM-SHA-1"));
         ClientException e = refusal(settings("anna", PASSWORD));
         assertThat(e.sqlState()).isEqualTo("08P01");
-        assertThat(e).hasMessageContaining("offers no login that this driver can use: [PLAIN");
+        assertThat(e)
+                .hasMessageContaining(
+                        "offers no authentication mechanism that this driver supports: [PLAIN");
     }
 
     @Test
@@ -274,7 +276,7 @@ class LoginTest {
     void refusesAServerThatAsksForNoLoginWhereABoundOneIsRequired() {
         ClientException e = refusal(settings("anna", PASSWORD, ChannelBindingMode.REQUIRE));
         assertThat(e.sqlState()).isEqualTo("08P01");
-        assertThat(e).hasMessageContaining("asks for no login");
+        assertThat(e).hasMessageContaining("does not request authentication");
     }
 
     @Test

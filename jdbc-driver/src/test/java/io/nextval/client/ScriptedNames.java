@@ -45,7 +45,7 @@ final class ScriptedNames implements Resolver {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            throw new IOException("the lookup of host " + host + " takes too long");
+            throw new IOException("the lookup of host " + host + " timed out");
         }
         List<InetAddress> known = names.get(host);
         return known != null ? known : Dns.OF_THE_JVM.addresses(host, deadlineNanos);

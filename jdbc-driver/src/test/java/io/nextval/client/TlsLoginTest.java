@@ -109,7 +109,7 @@ class TlsLoginTest {
     @Test
     void refusesAServerThatDoesNotOfferABoundLoginWhereThatIsRequired() {
         assertThatThrownBy(() -> connect(unbound, ChannelBindingMode.REQUIRE))
-                .hasMessageContaining("offers no login that is bound to the connection")
+                .hasMessageContaining("does not offer SCRAM with channel binding")
                 .hasMessageContaining("channelBinding=require");
         assertThat(cluster.node(0).requests(SaslInitial.class)).isEmpty();
     }

@@ -88,19 +88,19 @@ class ConnectionUrlTest {
                 "jdbc:nextval:// | 08001 | a host name is missing",
                 "jdbc:nextval://,h | 08001 | a host name is missing",
                 "jdbc:nextval://:7650 | 08001 | a host name is missing",
-                "jdbc:nextval://h:0 | 08001 | the port '0' of 'h:0' is not 1 to 65535",
-                "jdbc:nextval://h:65536 | 08001 | is not 1 to 65535",
+                "jdbc:nextval://h:0 | 08001 | the port '0' of 'h:0' is not a number from 1 to 65535",
+                "jdbc:nextval://h:65536 | 08001 | is not a number from 1 to 65535",
                 "jdbc:nextval://h:http | 08001 | the port 'http'",
                 "jdbc:nextval://::1:7650 | 08001 | needs brackets",
                 "jdbc:nextval://[::1 | 08001 | is not [IPv6 address]:port",
                 "jdbc:nextval://[::1]7650 | 08001 | is not [IPv6 address]:port",
-                "jdbc:nextval://h/a/b | 08001 | has a slash",
-                "jdbc:nextval://h/a%zz | 08001 | has a bad percent sign",
+                "jdbc:nextval://h/a/b | 08001 | contains a slash",
+                "jdbc:nextval://h/a%zz | 08001 | invalid percent-encoding",
                 "jdbc:nextval:mem: | 08001 | a name must follow mem:",
                 "jdbc:nextval:embedded: | 08001 | a directory must follow embedded:",
                 "jdbc:nextval://h?retryTimeOut=1 | 22023 | unknown connection property"
-                        + " 'retryTimeOut'; the nearest known one is 'retryTimeout'",
-                "jdbc:nextval://h?pasword=1 | 22023 | the nearest known one is 'password'",
+                        + " 'retryTimeOut'; did you mean 'retryTimeout'?",
+                "jdbc:nextval://h?pasword=1 | 22023 | did you mean 'password'?",
                 "jdbc:nextval://h?retryTimeout=600000 | 22023 | retryTimeout is '600000', but must"
                         + " be a number from 1 to 300000",
                 "jdbc:nextval://h?retryTimeout= | 22023 | must be a number",
@@ -154,8 +154,7 @@ class ConnectionUrlTest {
     @Test
     void saysWhereUserAndPasswordBelong() {
         assertThatThrownBy(() -> ConnectionUrl.parse("jdbc:nextval://app:s3cret@db", null))
-                .hasMessageContaining(
-                        "user and password follow a question mark: ?user=…&password=…");
+                .hasMessageContaining("specify credentials as ?user=…&password=…");
     }
 
     @Test
@@ -180,10 +179,11 @@ class ConnectionUrlTest {
     @Test
     void refusesOtherObjectsAmongTheProperties() {
         assertRefused("password", "s3cret".toCharArray(), "password is a char[]");
-        assertRefused("retryTimeOut", 5, "the nearest known one is 'retryTimeout'");
+        assertRefused("retryTimeOut", 5, "did you mean 'retryTimeout'?");
         assertRefused("retryTimeOut", "s3cret".toCharArray(), "'retryTimeout'");
-        assertRefused(5, "s3cret", "a name that is no text");
-        assertRefused("currentSchema", "\ud800", "must have no unpaired surrogate character");
+        assertRefused(5, "s3cret", "property name is not a String");
+        assertRefused(
+                "currentSchema", "\ud800", "must not contain an unpaired surrogate character");
     }
 
     private static void assertRefused(Object key, Object value, String message) {

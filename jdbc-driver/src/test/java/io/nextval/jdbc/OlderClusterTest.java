@@ -47,7 +47,9 @@ class OlderClusterTest {
         assertThat(run(false, "select nextval('a')")).isEqualTo(1);
         assertThatThrownBy(() -> run(false, sql))
                 .hasFieldOrPropertyWithValue("SQLState", "0AX00")
-                .hasMessageContaining("it was left as it is (syntax error")
+                .hasMessageContaining(
+                        "was not changed, because the cluster cannot check whether"
+                                + " applications of other databases use it (syntax error")
                 .hasMessageContaining("nextval.owner=true");
         assertThat(run(false, "select nextval('a')")).isEqualTo(2);
         run(true, sql);

@@ -83,11 +83,11 @@ class RoutingUrlTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "jdbc:nextval:x | behind jdbc:nextval: there must be",
-                "jdbc:nextval:nextval://h?nextval.cluster=h | one of Nextval itself",
+                "jdbc:nextval:x | jdbc:nextval: must be followed by",
+                "jdbc:nextval:nextval://h?nextval.cluster=h | must not be a Nextval URL",
                 "jdbc:nextval:h2:mem:x;nextval.sequences=* | nextval.cluster is missing",
                 "jdbc:nextval:h2:mem:x;nextval.cluster=h | nextval.sequences is missing",
-                "jdbc:nextval:h2:mem:x;nextval.cluster=h%;nextval.sequences=* | bad percent sign"
+                "jdbc:nextval:h2:mem:x;nextval.cluster=h%;nextval.sequences=* | invalid percent-encoding"
             })
     void saysWhatIsWrong(String url, String reason) {
         assertThatThrownBy(() -> RoutingUrl.parse(url, null))

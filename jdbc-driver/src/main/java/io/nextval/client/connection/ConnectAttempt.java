@@ -18,7 +18,7 @@ public final class ConnectAttempt {
         socket = fresh;
         if (givenUp) {
             close(fresh);
-            throw new IOException("given up");
+            throw new IOException("the connection attempt was cancelled");
         }
         return fresh;
     }

@@ -34,7 +34,7 @@ public final class Dns implements Resolver {
             long left = Math.max(0, deadlineNanos - System.nanoTime());
             return find(host).get(left, TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("the lookup of host " + host + " takes too long", e);
+            throw new IOException("the lookup of host " + host + " timed out", e);
         } catch (ExecutionException e) {
             throw new IOException(e.getCause() == null ? "" : e.getCause().getMessage(), e);
         } catch (InterruptedException e) {

@@ -78,7 +78,7 @@ final class FrameInput {
         Envelope envelope = FrameCodec.decode(view);
         if (envelope.frame().type() < FIRST_SERVER_TYPE) {
             throw new WireException(
-                    "a server sent a client's frame, "
+                    "the server sent a frame that only clients may send: "
                             + envelope.frame().getClass().getSimpleName());
         }
         return envelope;

@@ -111,9 +111,9 @@ public final class Handshake {
         }
         if (welcome.version() < VERSION_MIN || welcome.version() > WireLimits.VERSION_MAX) {
             throw new Mismatch(
-                    "speaks protocol version "
+                    "uses protocol version "
                             + welcome.version()
-                            + ", this driver "
+                            + ", but this driver supports versions "
                             + VERSION_MIN
                             + " to "
                             + WireLimits.VERSION_MAX);

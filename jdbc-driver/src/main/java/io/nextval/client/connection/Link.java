@@ -258,7 +258,7 @@ public final class Link {
         Future<?> guard =
                 Threads.later(
                         LARGE_WRITE_MILLIS_MAX,
-                        () -> close(new IOException("the server does not read")));
+                        () -> close(new IOException("write timed out: the server is not reading")));
         try {
             out.write(frame);
         } finally {
@@ -287,7 +287,7 @@ public final class Link {
         } catch (RuntimeException e) {
             close(new IOException(e.getMessage(), e));
         } catch (Error e) {
-            close(new IOException("the driver failed: " + e, e));
+            close(new IOException("internal driver error: " + e, e));
             throw e;
         } finally {
             reading.set(false);
@@ -299,7 +299,7 @@ public final class Link {
     private void deliver(WakeList wakes) throws IOException {
         for (Envelope envelope = input.next(); envelope != null; envelope = input.next()) {
             if (envelope.frame() instanceof Goodbye goodbye) {
-                throw new IOException("the server said goodbye: " + goodbye.reason());
+                throw new IOException("the server closed the connection: " + goodbye.reason());
             }
             int slot = envelope.requestId() & MASK;
             Exchange exchange = table.get(slot);
@@ -372,7 +372,7 @@ public final class Link {
 
     private void closeIfUnused() {
         if (retired.get() && inFlight.get() <= 0) {
-            close(new NotSent("out of use"));
+            close(new NotSent("the connection is no longer in use"));
         }
     }
 }

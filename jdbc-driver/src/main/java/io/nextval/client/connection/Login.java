@@ -55,13 +55,14 @@ final class Login {
             throw new ClientException(
                     "28000",
                     Retry.NEVER,
-                    "the server asks for a login; set the properties user and password");
+                    "the server requires authentication; set the properties user and"
+                            + " password");
         }
         if (settings.password().isEmpty()) {
             throw new ClientException(
                     "28P01",
                     Retry.NEVER,
-                    "the server asks for the password of user \""
+                    "the server requires a password for user \""
                             + settings.user()
                             + "\"; set the property password");
         }
@@ -70,15 +71,15 @@ final class Login {
             exchange(scram(mechanisms, password));
         } catch (ScramInvalidServerSignatureException e) {
             throw new Handshake.Mismatch(
-                    "is not the server it claims to be: it does not know user \""
+                    "is not the server it claims to be: its SCRAM signature for user \""
                             + settings.user()
-                            + "\"");
+                            + "\" is invalid");
         } catch (ScramException
                 | ScramRuntimeException
                 | IllegalArgumentException
                 | AssertionError e) {
             // With assertions enabled, the library asserts what a server has sent.
-            throw new Handshake.Mismatch("cannot be logged in to: its login is malformed");
+            throw new Handshake.Mismatch("sent a malformed SCRAM message");
         } finally {
             Arrays.fill(password, '\0');
         }
@@ -88,8 +89,8 @@ final class Login {
     void none() throws Handshake.Mismatch {
         if (settings.channelBinding() == ChannelBindingMode.REQUIRE) {
             throw new Handshake.Mismatch(
-                    "asks for no login, so that nothing can be bound to the connection;"
-                            + " channelBinding=require does not allow that");
+                    "does not request authentication, so channel binding is"
+                            + " impossible, but channelBinding=require is set");
         }
     }
 
@@ -114,9 +115,9 @@ final class Login {
         if (iterations < ClientLimits.SCRAM_ITERATIONS_MIN
                 || iterations > ClientLimits.SCRAM_ITERATIONS_MAX) {
             throw new Handshake.Mismatch(
-                    "asks for "
+                    "requests "
                             + iterations
-                            + " rounds of hashing at the login; allowed are "
+                            + " SCRAM iterations; the allowed range is "
                             + ClientLimits.SCRAM_ITERATIONS_MIN
                             + " to "
                             + ClientLimits.SCRAM_ITERATIONS_MAX);
@@ -145,22 +146,25 @@ final class Login {
         } else if (settings.channelBinding() == ChannelBindingMode.REQUIRE) {
             throw new Handshake.Mismatch(
                     (bound
-                                    ? "offers no login that is bound to the connection"
-                                    : "cannot be logged in to over a connection that the login"
-                                            + " can be bound to")
-                            + "; channelBinding=require wants one");
+                                    ? "does not offer SCRAM with channel binding"
+                                    : "is reached over a connection that does"
+                                            + " not support channel binding")
+                            + ", but channelBinding=require is set");
         }
         if (offer.mechanisms().contains(Authenticate.SCRAM_SHA_256)) {
             usable.add(Authenticate.SCRAM_SHA_256);
         }
         if (usable.isEmpty()) {
             throw new Handshake.Mismatch(
-                    "offers no login that this driver can use: " + offer.mechanisms());
+                    "offers no authentication mechanism that this driver supports: "
+                            + offer.mechanisms());
         }
         return usable;
     }
 
     private static Handshake.Mismatch outOfOrder() {
-        return new Handshake.Mismatch("is not a Nextval server: its login is out of order");
+        return new Handshake.Mismatch(
+                "is not a Nextval server: it sent an unexpected message during"
+                        + " authentication");
     }
 }

@@ -164,7 +164,11 @@ public final class Race {
         try {
             Threads.start("nextval-connect", () -> run(target, attempt));
         } catch (Error e) {
-            failed(attempt, target.endpoint(), new IOException("no thread: " + e.getMessage(), e));
+            failed(
+                    attempt,
+                    target.endpoint(),
+                    new IOException(
+                            "cannot be contacted: failed to start a thread: " + e.getMessage(), e));
         }
     }
 
@@ -204,7 +208,10 @@ public final class Race {
         } catch (ClientException e) {
             end("", e);
         } catch (RuntimeException | Error e) {
-            failed(attempt, endpoint, new IOException("the driver failed: " + e, e));
+            failed(
+                    attempt,
+                    endpoint,
+                    new IOException("cannot be contacted: internal driver error: " + e, e));
         }
     }
 

@@ -79,7 +79,7 @@ public final class PemFile {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TlsException("cannot be asked: " + setting + " is no path: " + text, e);
+            throw new TlsException(setting + " is not a valid path: " + text, e);
         }
     }
 
@@ -133,8 +133,8 @@ public final class PemFile {
         if (found.isEmpty()) {
             throw new TlsException(
                     name
-                            + " has no certificate in PEM form (-----BEGIN CERTIFICATE-----); if it"
-                            + " is DER, convert it: openssl x509 -inform der -in "
+                            + " has no certificate in PEM format (-----BEGIN CERTIFICATE-----);"
+                            + " if it is DER, convert it: openssl x509 -inform der -in "
                             + path);
         }
         return List.copyOf(found);
@@ -149,16 +149,16 @@ public final class PemFile {
                 case "ENCRYPTED PRIVATE KEY" ->
                         throw new TlsException(
                                 name
-                                        + " is encrypted, and there is no setting for its password;"
-                                        + " store it without: openssl pkcs8 -topk8 -nocrypt -in "
+                                        + " is encrypted, which is not supported; decrypt it:"
+                                        + " openssl pkcs8 -topk8 -nocrypt -in "
                                         + path);
                 case "RSA PRIVATE KEY", "EC PRIVATE KEY", "DSA PRIVATE KEY" ->
                         throw new TlsException(
                                 name
-                                        + " is a key of the form '"
+                                        + " has the format '"
                                         + block.type
-                                        + "', not PKCS#8; convert it: openssl pkcs8 -topk8 -nocrypt"
-                                        + " -in "
+                                        + "', not PKCS#8; convert it: openssl pkcs8 -topk8"
+                                        + " -nocrypt -in "
                                         + path);
                 default -> {
                     // for example EC PARAMETERS, or the certificate in the same file
@@ -166,7 +166,7 @@ public final class PemFile {
             }
         }
         throw new TlsException(
-                name + " has no private key in PEM form (-----BEGIN PRIVATE KEY-----)");
+                name + " has no private key in PEM format (-----BEGIN PRIVATE KEY-----)");
     }
 
     private PrivateKey decode(byte[] pkcs8) throws TlsException {
@@ -180,7 +180,7 @@ public final class PemFile {
             }
         }
         throw new TlsException(
-                name + " is damaged, or a key that is none of " + KEY_ALGORITHMS,
+                name + " is damaged, or its key algorithm is not one of " + KEY_ALGORITHMS,
                 last == null ? new GeneralSecurityException() : last);
     }
 }

@@ -59,16 +59,16 @@ final class ServerCheck extends X509ExtendedTrustManager {
     private String explain(X509Certificate certificate, CertificateException failure) {
         for (Throwable e = failure; e != null; e = e.getCause()) {
             if (e instanceof CertificateExpiredException) {
-                return "has a certificate in its chain that expired ("
+                return "has an expired certificate in its chain ("
                         + e.getMessage()
-                        + "; its own is valid until "
+                        + "; the server certificate is valid until "
                         + certificate.getNotAfter().toInstant()
-                        + "); renew it at the server";
+                        + "); renew the certificate on the server";
             }
             if (e instanceof CertificateNotYetValidException) {
                 return "has a certificate that is not valid before "
                         + certificate.getNotBefore().toInstant()
-                        + "; is the clock of this machine right?";
+                        + "; check the clock of this machine";
             }
         }
         String message = String.valueOf(failure.getMessage());
@@ -78,8 +78,8 @@ final class ServerCheck extends X509ExtendedTrustManager {
                     + host
                     + " but for "
                     + names(certificate)
-                    + "; use such a name in the URL, or give the server a certificate with this"
-                    + " one";
+                    + "; use one of those names in the URL, or add the host to the"
+                    + " server certificate";
         }
         Throwable cause = failure.getCause();
         if (cause instanceof CertPathValidatorException || message.contains("path")) {

@@ -129,7 +129,8 @@ public final class Tls {
             socket.setSSLParameters(parameters);
             return socket;
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new TlsException("cannot be asked: this JVM has no usable TLS: " + e, e);
+            throw new TlsException(
+                    "cannot be contacted: TLS is not available in this JVM: " + e, e);
         }
     }
 
@@ -153,7 +154,7 @@ public final class Tls {
         }
         if (cert == null || key == null) {
             throw new TlsException(
-                    "cannot be asked: tlsCert and tlsKey belong together, "
+                    "cannot be contacted: tlsCert and tlsKey must be set together, but "
                             + (cert == null ? "tlsCert" : "tlsKey")
                             + " is missing");
         }
@@ -178,7 +179,7 @@ public final class Tls {
                                 PemFile.certificates(
                                         "tlsRootCert", PemFile.path("tlsRootCert", root))),
                         endpoint.host(),
-                        "a certificate of tlsRootCert " + root);
+                        "a CA in tlsRootCert " + root);
             } catch (TlsException e) {
                 throw unusable(e);
             }
@@ -187,19 +188,19 @@ public final class Tls {
                 ? new ServerCheck(
                         Trust.inJvm(),
                         endpoint.host(),
-                        "an authority that the JVM knows; set tlsRootCert to the PEM file of the"
-                                + " authority that did")
+                        "a CA that the JVM trusts; set tlsRootCert to the PEM file of"
+                                + " the server's CA")
                 : Trust.inAnybody();
     }
 
     private static TlsException unusable(TlsException e) {
-        return new TlsException("cannot be asked: " + e.getMessage(), e);
+        return new TlsException("cannot be contacted: " + e.getMessage(), e);
     }
 
     private static int millisLeft(long deadlineNanos) throws SocketTimeoutException {
         long millis = (deadlineNanos - System.nanoTime()) / 1_000_000;
         if (millis <= 0) {
-            throw new SocketTimeoutException("no TLS handshake in time");
+            throw new SocketTimeoutException("the TLS handshake timed out");
         }
         return (int) Math.min(millis, Integer.MAX_VALUE);
     }
@@ -226,14 +227,16 @@ public final class Tls {
         String message = String.valueOf(failure.getMessage());
         if (message.startsWith(NOT_TLS)) {
             return new TlsException(
-                    "does not speak TLS; give the server a certificate (tls_cert and tls_key), or"
-                            + " set tls=disable in the URL to send everything unencrypted",
+                    "does not support TLS; give the server a certificate (tls_cert and"
+                            + " tls_key), or set tls=disable in the URL to send everything"
+                            + " unencrypted",
                     failure);
         }
         if (ended) {
             return new TlsException(
-                    "closed the connection during the TLS handshake; if it does not speak TLS, set"
-                            + " tls=disable in the URL to send everything unencrypted",
+                    "closed the connection during the TLS handshake; if the server"
+                            + " does not support TLS, set tls=disable in the URL to send"
+                            + " everything unencrypted",
                     failure);
         }
         int alert = message.indexOf(ALERT);
@@ -242,7 +245,7 @@ public final class Tls {
                     refusal(message.substring(alert + ALERT.length()), settings), failure);
         }
         return failure instanceof SSLException
-                ? new TlsException("cannot be talked to with TLS: " + message, failure)
+                ? new TlsException("cannot be contacted over TLS: " + message, failure)
                 : failure;
     }
 
@@ -251,7 +254,7 @@ public final class Tls {
         String cert = settings.cert();
         return switch (alert) {
             case "certificate_required" ->
-                    "demands a client certificate; set tlsCert and tlsKey in the URL";
+                    "requires a client certificate; set tlsCert and tlsKey in the URL";
             case "bad_certificate",
                     "certificate_unknown",
                     "unknown_ca",
@@ -259,20 +262,23 @@ public final class Tls {
                     "certificate_revoked",
                     "unsupported_certificate" ->
                     cert == null
-                            ? "demands a client certificate (" + alert + "); set tlsCert and tlsKey"
+                            ? "requires a client certificate ("
+                                    + alert
+                                    + "); set tlsCert and tlsKey"
                             : "does not accept the certificate tlsCert "
                                     + cert
                                     + " ("
                                     + alert
-                                    + "); it must be valid, for clients, and signed by the server's"
-                                    + " tls_ca; the server's log says more";
+                                    + "); it must be valid, allow client authentication,"
+                                    + " and be signed by the server's tls_ca; see the"
+                                    + " server log for details";
             case "handshake_failure", "protocol_version", "insufficient_security" ->
-                    "and this JVM have no version of TLS or no cipher in common ("
+                    "has no TLS version or cipher suite in common with this JVM ("
                             + alert
                             + ")"
                             + (cert == null && alert.equals("handshake_failure")
-                                    ? ", or it demands a client certificate; then set tlsCert and"
-                                            + " tlsKey"
+                                    ? ", or requires a client certificate; in"
+                                            + " that case set tlsCert and tlsKey"
                                     : "");
             default -> "ended the TLS connection: " + alert;
         };

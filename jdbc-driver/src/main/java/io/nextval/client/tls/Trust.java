@@ -29,7 +29,7 @@ public final class Trust {
             }
             return of(store);
         } catch (IOException | GeneralSecurityException e) {
-            throw new TlsException("the certificate authorities cannot be used: " + e, e);
+            throw new TlsException("cannot load the CA certificates: " + e, e);
         }
     }
 
@@ -39,8 +39,7 @@ public final class Trust {
             return of(null);
         } catch (GeneralSecurityException e) {
             throw new TlsException(
-                    "cannot be checked, since the JVM's certificate authorities cannot be read: "
-                            + e,
+                    "cannot be verified, because the JVM's CA certificates cannot be read: " + e,
                     e);
         }
     }

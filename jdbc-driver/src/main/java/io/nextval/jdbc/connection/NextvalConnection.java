@@ -292,7 +292,7 @@ public final class NextvalConnection extends UnsupportedConnection {
         checkOpen();
         String name = ISOLATION_LEVELS.get(level);
         if (name == null) {
-            throw Errors.badArgument("there is no isolation level " + level);
+            throw Errors.badArgument("unknown isolation level " + level);
         }
         session.set(SessionVariable.DEFAULT_TRANSACTION_ISOLATION, name);
     }
@@ -392,7 +392,7 @@ public final class NextvalConnection extends UnsupportedConnection {
             throw Errors.clientInfo(Errors.connectionClosed());
         }
         if (name == null || !ClientInfo.isKnown(name)) {
-            String text = "there is no client info property '" + name + "'";
+            String text = "unknown client info property '" + name + "'";
             warnings.add(List.of(new Notice(UNKNOWN_NAME, text)));
             return;
         }
@@ -463,16 +463,16 @@ public final class NextvalConnection extends UnsupportedConnection {
         checkOpen();
         checkHoldability(hold);
         if (type < ResultSet.TYPE_FORWARD_ONLY || type > ResultSet.TYPE_SCROLL_SENSITIVE) {
-            throw Errors.badArgument("there is no result set type " + type);
+            throw Errors.badArgument("unknown result set type " + type);
         }
         if (concurrency != ResultSet.CONCUR_READ_ONLY
                 && concurrency != ResultSet.CONCUR_UPDATABLE) {
-            throw Errors.badArgument("there is no result set concurrency " + concurrency);
+            throw Errors.badArgument("unknown result set concurrency " + concurrency);
         }
         if (type != ResultSet.TYPE_FORWARD_ONLY
                 || concurrency != ResultSet.CONCUR_READ_ONLY
                 || hold != ResultSet.HOLD_CURSORS_OVER_COMMIT) {
-            String text = "results are read forward only, are read-only, and are kept over commit";
+            String text = "result sets are always forward-only, read-only and held over commit";
             warnings.add(List.of(new Notice(CHANGED, text)));
         }
     }
@@ -480,7 +480,7 @@ public final class NextvalConnection extends UnsupportedConnection {
     private static void checkHoldability(int hold) throws SQLException {
         if (hold != ResultSet.HOLD_CURSORS_OVER_COMMIT
                 && hold != ResultSet.CLOSE_CURSORS_AT_COMMIT) {
-            throw Errors.badArgument("there is no holdability " + hold);
+            throw Errors.badArgument("unknown holdability " + hold);
         }
     }
 }

@@ -240,7 +240,8 @@ public final class NextvalPreparedStatement extends ParameterSetters {
     }
 
     private static SQLException hasItsOwnText() {
-        return Errors.badArgument("a prepared statement has its SQL text already");
+        return Errors.badArgument(
+                "methods that take an SQL string cannot be used on a PreparedStatement");
     }
 
     /** The statements, if the text is not just one. That is looked up once, and by its parts. */

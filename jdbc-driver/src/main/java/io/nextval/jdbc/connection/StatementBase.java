@@ -219,7 +219,7 @@ abstract class StatementBase extends StatementSettings {
         return new ClientException(
                 ClientException.NO_ANSWER,
                 Retry.SAFE,
-                "stopped when only the text had been read; nothing was executed");
+                "stopped after the statement was parsed; nothing was executed");
     }
 
     /** From here to {@link #end} there is one timeout and one cancellation for all steps. */
@@ -247,7 +247,9 @@ abstract class StatementBase extends StatementSettings {
         if (deadline.isOver()) {
             throw translated(
                     new ClientException(
-                            ClientException.NO_ANSWER, Retry.SAFE, "stopped before a statement"));
+                            ClientException.NO_ANSWER,
+                            Retry.SAFE,
+                            "stopped before the next statement"));
         }
     }
 
@@ -533,7 +535,7 @@ abstract class StatementBase extends StatementSettings {
     public boolean getMoreResults(int current) throws SQLException {
         checkOpen();
         if (current < CLOSE_CURRENT_RESULT || current > CLOSE_ALL_RESULTS) {
-            throw Errors.badArgument("there is no way " + current + " to go on");
+            throw Errors.badArgument("unknown getMoreResults option " + current);
         }
         OtherResults more = others == null ? new OtherResults() : others;
         NextvalResultSet old = result;

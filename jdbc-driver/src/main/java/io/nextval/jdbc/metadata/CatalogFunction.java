@@ -4,13 +4,17 @@ import java.util.List;
 
 /** The functions of sequences, as DatabaseMetaData tells of them. */
 enum CatalogFunction {
-    CURRVAL("the value that this session drew or set last", List.of("regclass")),
-    LASTVAL("the value that this session drew last from any sequence", List.of()),
+    CURRVAL(
+            "returns the value that this session last drew from or set on the sequence",
+            List.of("regclass")),
+    LASTVAL("returns the value that this session last drew from any sequence", List.of()),
     NEXTVAL("draws the next value", List.of("regclass")),
-    NUMBER_FOR("the number of a key, drawn if it has none", List.of("regclass", "text")),
+    NUMBER_FOR(
+            "returns the number of an idempotency key, drawing one if the key is new",
+            List.of("regclass", "text")),
     SETVAL("sets the last value", List.of("regclass", "int8")),
     SETVAL_CALLED(
-            "sets the last value or, if not called, the next one",
+            "sets the last value, or the next value if is_called is false",
             List.of("regclass", "int8", "bool"));
 
     private final String remarks;

@@ -37,9 +37,10 @@ final class MigrationTools {
         if (!tool.isEmpty()) {
             throw new SQLFeatureNotSupportedException(
                     tool
-                            + " cannot work on a Nextval cluster, which has sequences and no"
-                            + " tables: give it the application's database, by its own URL or by a"
-                            + " wrapping one such as jdbc:nextval:postgresql://HOST/DATABASE"
+                            + " cannot work on a Nextval cluster, which has no tables; connect"
+                            + " it to the application's database, either directly or with a"
+                            + " wrapping URL such as"
+                            + " jdbc:nextval:postgresql://HOST/DATABASE"
                             + "?nextval.cluster=HOST&nextval.sequences=NAMES",
                     "0AX00");
         }

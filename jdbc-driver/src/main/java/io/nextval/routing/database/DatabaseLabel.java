@@ -119,7 +119,7 @@ public final class DatabaseLabel {
             String answer = question.ask();
             return answer == null ? "" : answer;
         } catch (SQLException | AbstractMethodError e) { // the latter from drivers before JDBC 4.1
-            LOG.log(Level.FINE, "the database does not say which one it is", e);
+            LOG.log(Level.FINE, "cannot identify the database", e);
             return "";
         }
     }

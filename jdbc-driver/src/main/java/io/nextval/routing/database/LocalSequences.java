@@ -50,13 +50,13 @@ public final class LocalSequences {
         String more =
                 found.size() > SHOWN_MAX ? " and " + (found.size() - SHOWN_MAX) + " more" : "";
         String text =
-                "the database has sequences of its own whose names nextval.sequences lists: "
+                "the database has local sequences whose names match nextval.sequences: "
                         + String.join(", ", found.subList(0, Math.min(found.size(), SHOWN_MAX)))
                         + more
-                        + ". Column defaults, triggers and functions draw from them, beside the"
-                        + " cluster. When all applications draw from the cluster, take these"
-                        + " defaults and calls away, and then rename or drop the sequences, over the"
-                        + " database's own URL";
+                        + ". Column defaults, triggers and functions still draw from these"
+                        + " sequences instead of the cluster. Once all applications use the"
+                        + " cluster, remove those defaults and calls, then rename or drop the"
+                        + " local sequences through the database's own URL";
         LOG.warning(text);
         return new SQLWarning(text, "01000");
     }
@@ -65,7 +65,7 @@ public final class LocalSequences {
         try {
             return query(database, router);
         } catch (SQLException e) {
-            LOG.log(Level.FINE, "cannot look for sequences in the database", e);
+            LOG.log(Level.FINE, "cannot list the sequences of the database", e);
             return List.of();
         }
     }

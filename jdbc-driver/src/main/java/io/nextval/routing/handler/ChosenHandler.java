@@ -73,7 +73,8 @@ final class ChosenHandler extends StatementHandler {
                 return true;
             }
             case "executeUpdate", "executeLargeUpdate", "addBatch" ->
-                    throw RoutingErrors.badArgument("a query is run by execute or executeQuery");
+                    throw RoutingErrors.badArgument(
+                            "a query must be run with execute or executeQuery");
             case "getResultSet" -> {
                 return result;
             }
@@ -111,7 +112,7 @@ final class ChosenHandler extends StatementHandler {
         } else if (route instanceof Route.Merged merged) {
             rows = merged(merged);
         } else {
-            throw RoutingErrors.refused("this statement");
+            throw RoutingErrors.unsupported("this statement");
         }
         return (ResultSet) Objects.requireNonNull(ResultHandler.wrap(rows, proxy()));
     }

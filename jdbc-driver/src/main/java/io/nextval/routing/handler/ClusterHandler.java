@@ -48,8 +48,10 @@ final class ClusterHandler extends Handler {
             return connection.proxy();
         }
         if (method.getDeclaringClass() == CallableStatement.class) {
-            throw RoutingErrors.unsupported(
-                    "CallableStatement." + name + " for a global sequence; use getResultSet. It");
+            throw RoutingErrors.refused(
+                    "CallableStatement."
+                            + name
+                            + " is not supported for a global sequence; use getResultSet");
         }
         try {
             Object result = call(real, method, args);

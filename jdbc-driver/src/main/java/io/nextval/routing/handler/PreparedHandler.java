@@ -55,9 +55,9 @@ class PreparedHandler extends StatementHandler {
         Named named = Names.of(name, connection.router().vendor(), connection.listed());
         if (read || !named.equals(Named.LOCAL)) {
             throw RoutingErrors.refused(
-                    "a bind parameter that names a global sequence, or may do so ("
+                    "a bind parameter that may name a global sequence ("
                             + name
-                            + "): write the name into the statement. It");
+                            + ") is not supported; write the name in the statement");
         }
     }
 

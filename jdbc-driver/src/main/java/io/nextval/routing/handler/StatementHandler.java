@@ -146,8 +146,9 @@ class StatementHandler extends Handler implements Interruptible {
             throw RoutingErrors.refused(refused.reason());
         }
         throw RoutingErrors.refused(
-                "in a batch of texts, one that the cluster runs, or an UPDATE with its numbers: run"
-                        + " it by itself. It");
+                "a Statement batch does not support a statement that the cluster"
+                        + " executes, or an UPDATE that uses a global sequence; execute that"
+                        + " statement separately");
     }
 
     /** The numbers for so many executions. */

@@ -283,7 +283,9 @@ final class Occurrences {
             at = at.parent;
         }
         if (call.kind() == SequenceCall.Kind.SET && refusal.isEmpty()) {
-            refusal = "in setval inside another statement: send it by itself. It";
+            refusal =
+                    "is not supported in a setval inside another statement; send the"
+                            + " setval as a separate statement";
         }
         boolean value = isValue(call);
         boolean label =
@@ -316,26 +318,29 @@ final class Occurrences {
             case "update" -> phase != Phase.SET ? elsewhere() : at.output ? uncounted() : "";
             case "call", "exec", "execute" -> root ? "" : elsewhere();
             case "create", "alter" ->
-                    "in a default, view or function that the database itself evaluates: only the"
-                            + " driver can reach the cluster. It";
+                    "is not supported in a default, view or function, because the"
+                            + " database evaluates those and only the driver can reach the"
+                            + " cluster";
             default -> elsewhere();
         };
     }
 
     private static String many() {
-        return "in a place where one call is evaluated for many rows (a query with FROM, a"
-                + " RETURNING, a recursive or changing WITH): draw the numbers first, by SELECT"
-                + " nextval('s') FROM generate_series(1, n), and bind them. It";
+        return "is not supported where one call is evaluated for many rows (a query"
+                + " with FROM, a RETURNING clause, a recursive or data-modifying WITH);"
+                + " draw the numbers first with SELECT nextval('s') FROM"
+                + " generate_series(1, n), and bind them";
     }
 
     private static String uncounted() {
-        return "in an UPDATE with OUTPUT, whose rows cannot be counted before they are read: leave"
-                + " the OUTPUT out, or draw the number first and bind it. It";
+        return "is not supported in an UPDATE with OUTPUT, because its rows cannot be"
+                + " counted before they are read; remove the OUTPUT clause, or draw the"
+                + " number first and bind it";
     }
 
     private static String elsewhere() {
-        return "in a place where it may be evaluated any number of times: draw the number first, by"
-                + " SELECT nextval('s'), and bind it. It";
+        return "is not supported where it may be evaluated any number of times; draw"
+                + " the number first with SELECT nextval('s'), and bind it";
     }
 
     /** Whether the call is all there is between two commas or parentheses, or behind an equals. */

@@ -46,7 +46,7 @@ public sealed interface Route {
     record Merged(@Nullable String localSql, String clusterSql, boolean fallback)
             implements Route {}
 
-    /** The statement cannot be done right. */
+    /** The statement is rejected; {@code reason} is the complete error message. */
     record Refused(String reason) implements Route {}
 
     Local UNTOUCHED = new Local(false, List.of());

@@ -72,8 +72,8 @@ public final class Router {
         boolean toCluster = !(route instanceof Route.Local || route instanceof Route.Merged);
         return toCluster && sql.hasCodeInComments()
                 ? new Route.Refused(
-                        "a global sequence in a statement with code in a comment (/*! … */), which"
-                                + " some servers run: write it without the comment. It")
+                        "a global sequence is not supported in a statement with an"
+                                + " executable comment (/*! … */); remove the comment")
                 : route;
     }
 
@@ -170,13 +170,15 @@ public final class Router {
         if (calls.stream()
                 .anyMatch(call -> call.kind() == SequenceCall.Kind.KEY && call.isListed())) {
             return new Route.Refused(
-                    "number_for in this form: send SELECT number_for('name', ?) by itself, and bind the"
-                            + " number that it returns. It");
+                    "number_for is not supported in this form; send SELECT"
+                            + " number_for('name', ?) as a separate statement, and bind its"
+                            + " result");
         }
         if (calls.stream().anyMatch(call -> call.name().parameter() > 0)) {
             return new Route.Refused(
-                    "a sequence whose name is a bind parameter, beside a call of a global one: write"
-                            + " its name. It");
+                    "a sequence name in a bind parameter is not supported in a"
+                            + " statement that also calls a global sequence; write the name in"
+                            + " the statement");
         }
         List<SequenceCall> numbers =
                 calls.stream()
@@ -197,8 +199,8 @@ public final class Router {
             for (int i = 0; i < sql.size(); i++) {
                 if (sql.is(i, Token.Kind.PLACEHOLDER) && sql.text(i).length() > 1) {
                     return new Route.Refused(
-                            "a call of a global sequence beside numbered parameters (?1): write ?."
-                                    + " It");
+                            "a global sequence is not supported in a statement with"
+                                    + " numbered parameters (?1); use ? instead");
                 }
             }
         }
@@ -216,7 +218,7 @@ public final class Router {
 
     private static Route severalRefused() {
         return new Route.Refused(
-                "a text of several statements, one of them about a global sequence: send them one"
-                        + " by one. It");
+                "a global sequence is not supported in a multi-statement string; send"
+                        + " the statements one at a time");
     }
 }

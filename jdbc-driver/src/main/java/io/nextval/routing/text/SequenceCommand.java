@@ -110,11 +110,11 @@ final class SequenceCommand {
         }
         if (!local.isEmpty()) {
             return new Route.Refused(
-                    "one command for global sequences ("
+                    "one command for both global sequences ("
                             + String.join(", ", global)
-                            + ") and for local ones ("
+                            + ") and local sequences ("
                             + String.join(", ", local)
-                            + "): send one for each kind. It");
+                            + ") is not supported; send a separate command for each kind");
         }
         String text = splice.rest();
         boolean several = global.size() > 1 && sql.isWord(0, "drop");

@@ -28,10 +28,10 @@ final class SequenceState {
         return isAlone(sql, from, table.next())
                 ? new Route.ToCluster(sql.text(0, from + 1) + ' ' + sequence.quoted(), false)
                 : new Route.Refused(
-                        "the state of the global sequence "
+                        "reading the state of the global sequence "
                                 + sequence
-                                + " within another query: read it by SELECT last_value, is_called"
-                                + " FROM s. It");
+                                + " inside another query is not supported; use SELECT"
+                                + " last_value, is_called FROM s");
     }
 
     private static boolean readsState(SqlText sql, int from) {

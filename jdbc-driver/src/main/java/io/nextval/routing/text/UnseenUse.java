@@ -132,8 +132,9 @@ final class UnseenUse {
             if (sequence != null) {
                 return "the global sequence "
                         + sequence
-                        + " in a procedure, a block or a text of several statements: send the"
-                        + " command by itself. It";
+                        + " is not supported in a procedure, a block or a"
+                        + " multi-statement string; send the command as a separate"
+                        + " statement";
             }
             if (name.isUnclear()) {
                 return unclear(sql.text(Math.max(0, i - 1), sql.size()));
@@ -201,16 +202,17 @@ final class UnseenUse {
     static String inCode(GlobalName sequence) {
         return "the global sequence "
                 + sequence
-                + " in code that the database itself runs (a function, a trigger, a DO block, a text"
-                + " for EXECUTE): only the driver can reach the cluster. Draw the number by a"
-                + " statement of its own and bind it. It";
+                + " is not supported in code that the database executes (a function, a"
+                + " trigger, a DO block, a string for EXECUTE), because only the driver"
+                + " can reach the cluster; draw the number in a separate statement and"
+                + " bind it";
     }
 
     private static String unclear(String call) {
         String shown = call.length() > SHOWN_MAX ? call.substring(0, SHOWN_MAX) + '…' : call;
-        return "a sequence whose name is not written out, and which may be a global one ("
+        return "a computed sequence name that may refer to a global sequence ("
                 + shown
-                + "): write the name, as in nextval('s'); if a sequence of the database is meant,"
-                + " send this by the database's own URL. It";
+                + ") is not supported; use a literal name, as in nextval('s'), or, for a"
+                + " local sequence, send the statement through the database's own URL";
     }
 }

@@ -58,7 +58,7 @@ public final class FrameCodec {
                             + Integer.toUnsignedLong(length)
                             + " is outside 2 to "
                             + max
-                            + " bytes; is the peer a Nextval of a matching version?");
+                            + " bytes; check that the peer runs a compatible version of Nextval");
         }
         return length;
     }

@@ -6,24 +6,27 @@ import java.util.Locale;
 
 /** The variables that each session has: {@code SET}, {@code SHOW} and {@code RESET} know these. */
 public enum SessionVariable {
-    APPLICATION_NAME("", Form.TEXT, "Name of the application, as the client gives it."),
-    CLIENT_ENCODING("UTF8", Form.ENCODING, "Encoding of texts; always UTF8."),
+    APPLICATION_NAME("", Form.TEXT, "Application name, as set by the client."),
+    CLIENT_ENCODING("UTF8", Form.ENCODING, "Client encoding; always UTF8."),
     CLIENT_MIN_MESSAGES("notice", Form.TEXT, "Accepted without effect."),
     DATESTYLE("ISO, MDY", Form.TEXT, "Accepted without effect; dates are shown as ISO 8601."),
     DEFAULT_TRANSACTION_ISOLATION(
-            "read committed", Form.ISOLATION, "Isolation level of new transactions, by name only."),
+            "read committed",
+            Form.ISOLATION,
+            "Isolation level of new transactions; has no effect."),
     DEFAULT_TRANSACTION_READ_ONLY("off", Form.BOOLEAN, "Whether new transactions are read-only."),
     EXTRA_FLOAT_DIGITS("1", Form.TEXT, "Accepted without effect; all digits are shown."),
     IDLE_IN_TRANSACTION_SESSION_TIMEOUT("0", Form.MILLIS, "Accepted without effect."),
     INTERVALSTYLE("postgres", Form.TEXT, "Accepted without effect."),
     LOCK_TIMEOUT("0", Form.MILLIS, "Accepted without effect; there are no locks."),
-    SEARCH_PATH("public", Form.TEXT, "Schema of names that are given without one."),
+    SEARCH_PATH("public", Form.TEXT, "Schemas to search for unqualified names."),
     SERVER_ENCODING("UTF8", Form.FIXED, "Encoding of stored names."),
     SERVER_VERSION("", Form.FIXED, "Version of the server."),
-    STANDARD_CONFORMING_STRINGS("on", Form.BOOLEAN, "Always as on: a backslash is a character."),
-    STATEMENT_TIMEOUT("0", Form.MILLIS, "Longest time of a statement in milliseconds, 0 for none."),
+    STANDARD_CONFORMING_STRINGS(
+            "on", Form.BOOLEAN, "Always behaves as on: backslashes are literal."),
+    STATEMENT_TIMEOUT("0", Form.MILLIS, "Statement timeout in milliseconds; 0 for none."),
     TIMEZONE("UTC", Form.ZONE, "Time zone in which times are shown."),
-    TRANSACTION_ISOLATION("read committed", Form.ISOLATION, "Isolation level, by name only."),
+    TRANSACTION_ISOLATION("read committed", Form.ISOLATION, "Isolation level; has no effect."),
     TRANSACTION_READ_ONLY("off", Form.BOOLEAN, "Whether this transaction is read-only.");
 
     /** What values a variable takes. */

@@ -131,7 +131,7 @@ final class TlsTest {
                     at,
                     "localhost",
                     settings(Mode.VERIFY_FULL, null, null),
-                    "not signed by an authority that the JVM knows; set tlsRootCert");
+                    "not signed by a CA that the JVM trusts; set tlsRootCert");
         }
     }
 
@@ -149,7 +149,7 @@ final class TlsTest {
     void refusesAnExpiredCertificate() throws Exception {
         Issued old = ours.issue("old", "DNS:localhost", "ec", "prime256v1", "-1");
         try (TestServer at = echo(old)) {
-            assertRefuses(at, "localhost", verify(), "expired", "renew it");
+            assertRefuses(at, "localhost", verify(), "expired", "renew the certificate");
         }
     }
 
@@ -197,7 +197,7 @@ final class TlsTest {
                     socket.getOutputStream().write(zeros);
                 };
         try (TestServer at = new TestServer(goodbye)) {
-            assertRefuses(at, "localhost", verify(), "does not speak TLS", "tls=disable");
+            assertRefuses(at, "localhost", verify(), "does not support TLS", "tls=disable");
         }
         try (TestServer at = new TestServer(socket -> {})) {
             assertThatThrownBy(() -> at.connect("localhost", verify()))
@@ -234,7 +234,7 @@ final class TlsTest {
                     at.connect("localhost", settings(Mode.VERIFY_FULL, ours.cert(), client))) {
                 assertEchoes(socket);
             }
-            assertRefuses(at, "localhost", verify(), "demands a client certificate", "tlsKey");
+            assertRefuses(at, "localhost", verify(), "requires a client certificate", "tlsKey");
             assertRefuses(
                     at,
                     "localhost",

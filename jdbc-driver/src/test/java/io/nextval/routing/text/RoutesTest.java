@@ -65,7 +65,7 @@ class RoutesTest {
             return "both: " + merged.localSql() + " | " + merged.clusterSql();
         }
         if (route instanceof Route.Refused refused) {
-            return "0AX00: " + refused.reason() + " is not supported";
+            return "0AX00: " + refused.reason();
         }
         NumberedText text = ((Route.WithNumbers) route).text();
         long slots = text.numbers().stream().mapToInt(NumberedText.Place::slot).distinct().count();

@@ -19,14 +19,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * A cluster of Nextval nodes, each in a container, on a network of its own. A test may {@link
- * #kill} nodes and {@link #restart} them; as long as a majority runs, programs only notice a delay.
+ * A Nextval cluster with one container for each node, on a dedicated network. A test can {@link
+ * #kill} and {@link #restart} nodes. As long as a quorum is running, clients notice only a delay.
  *
- * <p>The nodes have fixed ports on the machine of the engine, free ones that are chosen when the
- * object is made, so that a node that comes back is found where it was; the nodes tell clients
- * these. So programs inside other containers need the URL's host and ports as well. The nodes talk
- * to each other without TLS, which only their network can reach; clients log in as {@code nextval}
- * with the password {@code nextval}.
+ * <p>Each node has a fixed port on the Docker host, chosen from the free ports by the constructor,
+ * so a restarted node keeps its address. The nodes advertise these addresses, so clients in other
+ * containers must also use the host and ports of {@link #getJdbcUrl}. Traffic between nodes does
+ * not use TLS and stays on the cluster's network. Clients log in as {@code nextval} with the
+ * password {@code nextval}.
  *
  * <p>Not thread-safe.
  */
@@ -42,24 +42,25 @@ public final class NextvalCluster implements Startable {
     private final String host = DockerClientFactory.instance().dockerHostIpAddress();
 
     /**
-     * Three nodes from an image.
+     * Creates a cluster of three nodes.
      *
-     * @param image name with tag, for example {@code nextval/nextval:0.2.0}
+     * @param image the image name with its tag, for example {@code nextval/nextval:0.2.0}
      */
     public NextvalCluster(String image) {
         this(DockerImageName.parse(image), 3);
     }
 
     /**
-     * Nodes from an image; none runs before {@link #start}.
+     * Creates a cluster. No container runs until {@link #start} is called.
      *
-     * @param image {@code nextval/nextval} or a substitute that is declared as compatible with it
-     * @param size how many nodes, 1 to 9; an even number survives no more than one less
+     * @param image {@code nextval/nextval}, or an image that is declared as a compatible substitute
+     * @param size the number of nodes, from 1 to 9; an even number tolerates no more failures than
+     *     the odd number below it
      */
     public NextvalCluster(DockerImageName image, int size) {
         if (size < 1 || size > NODES_MAX) {
             throw new IllegalArgumentException(
-                    "a cluster of " + size + " nodes: allowed are 1 to " + NODES_MAX);
+                    "cluster size is " + size + ", but must be 1 to " + NODES_MAX);
         }
         image.assertCompatibleWith(NextvalContainer.IMAGE_NAME);
         ports = freePorts(size);
@@ -93,7 +94,7 @@ public final class NextvalCluster implements Startable {
         return node;
     }
 
-    /** Starts all nodes at the same time, since the first start of a cluster needs every one. */
+    /** Starts all nodes in parallel, because bootstrapping a cluster requires every node. */
     @Override
     public void start() {
         Startables.deepStart(nodes).join();
@@ -105,32 +106,34 @@ public final class NextvalCluster implements Startable {
         network.close();
     }
 
-    /** A URL with the addresses of all nodes, for clients outside; the same after restarts. */
+    /**
+     * Returns a JDBC URL with the addresses of all nodes. It does not change when nodes restart.
+     */
     public String getJdbcUrl() {
         String hosts = ports.stream().map(this::address).collect(Collectors.joining(","));
         String parameters = NextvalContainer.isLoopback(host) ? "" : "?tls=disable";
         return "jdbc:nextval://" + hosts + "/public" + parameters;
     }
 
-    /** Name of the user that may do everything. */
+    /** Returns the superuser's name. */
     public String getUsername() {
         return USERNAME;
     }
 
-    /** That user's password. */
+    /** Returns the superuser's password. */
     public String getPassword() {
         return PASSWORD;
     }
 
-    /** The nodes' containers, {@code n1} first. */
+    /** Returns the nodes' containers, starting with {@code n1}. */
     public List<GenericContainer<?>> nodes() {
         return List.copyOf(nodes);
     }
 
     /**
-     * Ends a node's process at once, as a crash does.
+     * Kills a node's process to simulate a crash.
      *
-     * @param index 0 for {@code n1}
+     * @param index the node's index; 0 is {@code n1}
      */
     public void kill(int index) {
         GenericContainer<?> node = nodes.get(index);
@@ -138,10 +141,10 @@ public final class NextvalCluster implements Startable {
     }
 
     /**
-     * Starts a node that was killed, with its data and at its old address. It takes part again some
-     * seconds later.
+     * Restarts a killed node with its data and its previous address. The node rejoins the cluster
+     * after a few seconds.
      *
-     * @param index 0 for {@code n1}
+     * @param index the node's index; 0 is {@code n1}
      */
     public void restart(int index) {
         GenericContainer<?> node = nodes.get(index);
@@ -156,7 +159,7 @@ public final class NextvalCluster implements Startable {
         return "n" + (index + 1);
     }
 
-    /** All are held until the last is found, so that they differ. */
+    /** Keeps each port open until all are found, so that the ports are distinct. */
     private static List<Integer> freePorts(int count) {
         List<ServerSocket> held = new ArrayList<>();
         try {

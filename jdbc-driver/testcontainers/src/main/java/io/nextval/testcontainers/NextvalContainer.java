@@ -21,31 +21,31 @@ import java.util.Set;
 /**
  * A single Nextval node in a container: {@code new NextvalContainer("nextval/nextval:0.2.0")}.
  *
- * <p>Clients log in with {@link #getUsername()} and {@link #getPassword()}, by default {@code
- * nextval} and {@code nextval}, an all-powerful user. The database name is the schema that names
- * without one belong to, by default {@code public}; another one is created. Every setting of a node
- * can be given as a variable: {@code withEnv("NEXTVAL_BLOCK_VALIDITY", "1000")}.
+ * <p>Clients log in as the superuser, with {@link #getUsername()} and {@link #getPassword()}; both
+ * are {@code nextval} by default. The database name is the schema for unqualified names. It is
+ * {@code public} by default, and any other schema is created at startup. Every node setting can be
+ * passed as an environment variable: {@code withEnv("NEXTVAL_BLOCK_VALIDITY", "1000")}.
  *
- * <p>Exposed ports: {@value #PORT} for clients, {@value #HEALTH_PORT} for health over HTTP. Clients
- * outside the container's network only ever use the mapped port: the address by which the node is
- * known inside is tried by the driver, and leads nowhere.
+ * <p>The container exposes port {@value #PORT} for clients and port {@value #HEALTH_PORT} for HTTP
+ * health checks. Clients outside the container's network always use the mapped port; the driver
+ * also tries the node's internal address, which is unreachable from there.
  *
- * <p>Not thread-safe before {@code start()}, like all containers.
+ * <p>Like all containers, this class is not thread-safe before {@code start()}.
  */
 public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContainer> {
-    /** The image without a tag. */
+    /** The image name without a tag. */
     public static final String IMAGE = "nextval/nextval";
 
-    /** The tag that {@code jdbc:tc:nextval:///} stands for. */
+    /** The image tag that {@code jdbc:tc:nextval:///} uses. */
     public static final String DEFAULT_TAG = ModuleVersion.TEXT;
 
-    /** Port for clients, inside the container. */
+    /** The client port inside the container. */
     public static final int PORT = 7650;
 
-    /** Port for health over HTTP, inside the container. */
+    /** The port for HTTP health checks inside the container. */
     public static final int HEALTH_PORT = 7652;
 
-    /** Where the node keeps its log, inside the container. */
+    /** The node's data directory inside the container. */
     public static final String DATA_FOLDER = "/var/lib/nextval";
 
     static final DockerImageName IMAGE_NAME = DockerImageName.parse(IMAGE);
@@ -59,18 +59,18 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     private String password = "nextval";
 
     /**
-     * A node from an image.
+     * Creates a container from an image.
      *
-     * @param image name with tag, for example {@code nextval/nextval:0.2.0}
+     * @param image the image name with its tag, for example {@code nextval/nextval:0.2.0}
      */
     public NextvalContainer(String image) {
         this(DockerImageName.parse(image));
     }
 
     /**
-     * A node from an image.
+     * Creates a container from an image.
      *
-     * @param image {@code nextval/nextval} or a substitute that is declared as compatible with it
+     * @param image {@code nextval/nextval}, or an image that is declared as a compatible substitute
      */
     public NextvalContainer(DockerImageName image) {
         super(image);
@@ -87,10 +87,10 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     }
 
     /**
-     * The URL for clients outside, with the mapped port: {@code
-     * jdbc:nextval://localhost:49153/public} and the parameters of {@link #withUrlParam}. If the
-     * containers run on another machine, {@code tls=disable} is added, since the node in the
-     * container has no certificate; a parameter {@code tls} of one's own takes its place.
+     * Returns the JDBC URL with the mapped port, such as {@code
+     * jdbc:nextval://localhost:49153/public}, followed by the parameters from {@link
+     * #withUrlParam}. The node has no certificate, so if Docker runs on another host, {@code
+     * tls=disable} is added unless the parameter {@code tls} is already set.
      */
     @Override
     public String getJdbcUrl() {
@@ -107,12 +107,12 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
                 + constructUrlParameters("?", "&");
     }
 
-    /** Whether the driver does without TLS by itself. */
+    /** Returns whether the driver connects to this host without TLS by default. */
     static boolean isLoopback(String host) {
         return LOOPBACK.contains(host);
     }
 
-    /** With the brackets that an IPv6 address needs. */
+    /** Encloses an IPv6 address in brackets. */
     static String inUrl(String host) {
         return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
     }
@@ -122,7 +122,7 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
         return "io.nextval.jdbc.NextvalDriver";
     }
 
-    /** The schema of names that are written without one. */
+    /** Returns the schema for unqualified names. */
     @Override
     public String getDatabaseName() {
         return schema;
@@ -143,14 +143,14 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
         return "SELECT 1";
     }
 
-    /** The schema of names that are written without one; it is created if it is not there. */
+    /** Sets the schema for unqualified names. The schema is created if it does not exist. */
     @Override
     public NextvalContainer withDatabaseName(String name) {
         schema = Objects.requireNonNull(name, "name");
         return self();
     }
 
-    /** Name of the user that may do everything; used at the first start with a data directory. */
+    /** Sets the superuser's name. It applies only at the first start with a data directory. */
     @Override
     public NextvalContainer withUsername(String name) {
         username = Objects.requireNonNull(name, "name");
@@ -158,7 +158,8 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     }
 
     /**
-     * That user's password, not empty and one line; used at the first start with a data directory.
+     * Sets the superuser's password, which must be a single non-empty line. It applies only at the
+     * first start with a data directory.
      */
     @Override
     public NextvalContainer withPassword(String text) {
@@ -167,10 +168,12 @@ public final class NextvalContainer extends JdbcDatabaseContainer<NextvalContain
     }
 
     /**
-     * Keeps the data in a named volume of the engine, which outlives the container: the next one
-     * with the same volume goes on where this one stopped. One container at a time.
+     * Stores the data in a named Docker volume that outlives the container, so that a later
+     * container with the same volume continues where this one stopped. Only one container may use
+     * the volume at a time.
      *
-     * @param name of the volume, which is made if it is missing and stays until it is removed
+     * @param name the name of the volume, which is created if necessary and kept until it is
+     *     removed
      */
     public NextvalContainer withDataVolume(String name) {
         Bind bind = new Bind(name, new Volume(DATA_FOLDER), AccessMode.rw);

@@ -8,10 +8,11 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What makes {@code jdbc:tc:nextval:0.2.0:///public} work; found by Testcontainers as a service,
- * and not called by programs. {@code user} and {@code password} of the URL are those that the
- * container gets, by default {@code nextval} and {@code nextval}; {@code TC_INITSCRIPT}, {@code
- * TC_INITFUNCTION}, {@code TC_DAEMON} and {@code TC_REUSABLE} are those of Testcontainers.
+ * Provides the container for URLs such as {@code jdbc:tc:nextval:0.2.0:///public}. Testcontainers
+ * finds this class through the service loader; applications do not call it. The URL parameters
+ * {@code user} and {@code password} set the credentials of the container, and are both {@code
+ * nextval} by default. {@code TC_INITSCRIPT}, {@code TC_INITFUNCTION}, {@code TC_DAEMON} and {@code
+ * TC_REUSABLE} work as usual in Testcontainers.
  */
 public final class NextvalContainerProvider extends JdbcDatabaseContainerProvider {
     private static final String NAME = "nextval";
@@ -48,7 +49,7 @@ public final class NextvalContainerProvider extends JdbcDatabaseContainerProvide
         return container;
     }
 
-    /** As the driver reads what stands in a URL: a plus is a plus. */
+    /** Decodes a URL component as the driver does: a plus sign is not a space. */
     private static String decode(String text) {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
