@@ -307,12 +307,19 @@ final class Scalars {
             if (text == null || pattern == null || escape == null) {
                 return null;
             }
-            TextPattern made =
-                    fixed
-                            ? run.once(
-                                    operands, () -> maker.make((String) pattern, (String) escape))
-                            : maker.make((String) pattern, (String) escape);
-            return made.matches((String) text, run.budget());
+            if (!fixed) {
+                return maker.make((String) pattern, (String) escape)
+                        .matches((String) text, run.budget());
+            }
+            TextPattern cached =
+                    run.once(
+                            operands,
+                            () -> {
+                                TextPattern made = maker.make((String) pattern, (String) escape);
+                                run.budget().retain(made.bytes());
+                                return made;
+                            });
+            return cached.matches((String) text, run.budget());
         };
     }
 

@@ -1,100 +1,66 @@
 package io.nextval.server.query.pattern;
 
-import io.nextval.server.query.value.QueryException;
-
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 
-/** Sets of characters in regular expressions: {@code [a-z]}, {@code [[:digit:]]}, {@code \d}. */
+/**
+ * PostgreSQL's character classes, such as {@code [:alpha:]} and {@code \w}, as sets of code points.
+ * RE2/J's classes of the same names cover only ASCII. Thread-safe; callers must not modify the
+ * sets.
+ */
 final class RegexClasses {
-    private static final int ITEMS_MAX = 1_000;
+    /** Filled on first use, because computing a class tests every code point. */
+    private static final Map<String, BitSet> SETS = new ConcurrentHashMap<>();
 
-    private final int[] text;
-    private final boolean ignoreCase;
-    private int at;
+    private RegexClasses() {}
 
-    /**
-     * @param at the place after the opening bracket
-     */
-    RegexClasses(int[] text, int at, boolean ignoreCase) {
-        this.text = text;
-        this.ignoreCase = ignoreCase;
-        this.at = at;
+    static BitSet named(String name) {
+        return SETS.computeIfAbsent(name, key -> setOf(members(name)));
     }
 
-    /** Returns the place after the closing bracket. */
-    int end() {
-        return at;
+    /** Returns the class that a backslash and this letter denote, or null if there is none. */
+    static @Nullable BitSet shorthand(int letter) {
+        return switch (letter) {
+            case 'd' -> named("digit");
+            case 's' -> named("space");
+            case 'w' -> named("word");
+            case 'D' -> complement(named("digit"));
+            case 'S' -> complement(named("space"));
+            case 'W' -> complement(named("word"));
+            default -> null;
+        };
     }
 
-    IntPredicate read() {
-        boolean negated = next('^');
-        List<IntPredicate> items = new ArrayList<>();
-        while (items.isEmpty() || peek() != ']') {
-            items.add(item());
-            if (items.size() > ITEMS_MAX) {
-                throw RegexParser.invalid("regular expression is too complex");
-            }
-        }
-        at++;
-        IntPredicate set = c -> isIn(items, c);
-        IntPredicate either = ignoreCase ? inEitherCase(set) : set;
-        return negated ? either.negate() : either;
+    static BitSet complement(BitSet set) {
+        BitSet others = (BitSet) set.clone();
+        others.flip(0, Character.MAX_CODE_POINT + 1);
+        return others;
     }
 
-    static IntPredicate inEitherCase(IntPredicate test) {
-        return c ->
-                test.test(c)
-                        || test.test(Character.toLowerCase(c))
-                        || test.test(Character.toUpperCase(c));
+    /** Returns a set as an RE2/J bracket expression. */
+    static String toRegex(BitSet set) {
+        // RE2/J turns [Aa] into a case-folded literal and then confuses it with A, as in A|[Aa]b.
+        // An unpaired surrogate, which no valid text contains, prevents that.
+        StringBuilder regex = new StringBuilder("[\\x{d800}");
+        int from = set.nextSetBit(0);
+        while (from >= 0) {
+            int end = set.nextClearBit(from);
+            regex.append(literal(from)).append(end - from > 1 ? '-' + literal(end - 1) : "");
+            from = set.nextSetBit(end);
+        }
+        return regex.append(']').toString();
     }
 
-    private static boolean isIn(List<IntPredicate> items, int c) {
-        for (IntPredicate item : items) {
-            if (item.test(c)) {
-                return true;
-            }
-        }
-        return false;
+    static boolean isWord(int c) {
+        return c == '_' || Character.isLetterOrDigit(c);
     }
 
-    private IntPredicate item() {
-        if (peek() == '[' && at + 1 < text.length && text[at + 1] == ':') {
-            return named();
-        }
-        if (peek() == '\\' && at + 1 < text.length) {
-            IntPredicate shorthand = shorthand(text[at + 1]);
-            if (shorthand != null) {
-                at += 2;
-                return shorthand;
-            }
-        }
-        int from = character();
-        if (peek() != '-' || at + 1 >= text.length || text[at + 1] == ']') {
-            return c -> c == from;
-        }
-        at++;
-        int to = character();
-        if (to < from) {
-            throw RegexParser.invalid("invalid character range");
-        }
-        return c -> c >= from && c <= to;
-    }
-
-    private IntPredicate named() {
-        int begin = at + 2;
-        int end = begin;
-        while (end < text.length && text[end] != ':') {
-            end++;
-        }
-        if (end + 1 >= text.length || text[end + 1] != ']') {
-            throw RegexParser.invalid("brackets [] not balanced");
-        }
-        at = end + 2;
-        return switch (new String(text, begin, end - begin)) {
+    private static IntPredicate members(String name) {
+        return switch (name) {
             case "alpha" -> Character::isLetter;
             case "digit" -> Character::isDigit;
             case "alnum" -> Character::isLetterOrDigit;
@@ -103,81 +69,31 @@ final class RegexClasses {
             case "space" -> RegexClasses::isSpace;
             case "blank" -> c -> c == ' ' || c == '\t';
             case "punct" -> c -> c > ' ' && c < 127 && !Character.isLetterOrDigit(c);
-            case "xdigit" -> c -> Character.digit(c, 16) >= 0 && c < 128;
+            case "xdigit" -> c -> c < 128 && Character.digit(c, 16) >= 0;
             case "cntrl" -> Character::isISOControl;
             case "print" -> c -> !Character.isISOControl(c);
             case "graph" -> c -> !Character.isISOControl(c) && !isSpace(c);
             case "word" -> RegexClasses::isWord;
-            default -> throw RegexParser.invalid("invalid character class");
+            default -> throw RegexTranslator.invalid("invalid character class");
         };
     }
 
-    private int character() {
-        int c = peek();
-        at++;
-        if (c == '[' && (peek() == '.' || peek() == '=')) {
-            throw QueryException.notSupported("a collating element in a regular expression");
+    private static BitSet setOf(IntPredicate members) {
+        BitSet set = new BitSet();
+        for (int c = 0; c <= Character.MAX_CODE_POINT; c++) {
+            set.set(c, members.test(c));
         }
-        if (c == '\\') {
-            c = escaped(peek());
-            at++;
-        }
-        return c;
+        return set;
     }
 
-    private boolean next(int c) {
-        boolean there = at < text.length && text[at] == c;
-        at += there ? 1 : 0;
-        return there;
-    }
-
-    private int peek() {
-        if (at >= text.length) {
-            throw RegexParser.invalid("brackets [] not balanced");
-        }
-        return text[at];
-    }
-
-    /** Returns the characters that a backslash and a letter stand for, null if for none. */
-    static @Nullable IntPredicate shorthand(int letter) {
-        return switch (letter) {
-            case 'd' -> Character::isDigit;
-            case 'D' -> c -> !Character.isDigit(c);
-            case 's' -> RegexClasses::isSpace;
-            case 'S' -> c -> !isSpace(c);
-            case 'w' -> RegexClasses::isWord;
-            case 'W' -> c -> !isWord(c);
-            default -> null;
-        };
-    }
-
-    /** Returns the character that stands for itself or another one behind a backslash. */
-    static int escaped(int c) {
-        return switch (c) {
-            case 'a' -> 7;
-            case 'b' -> '\b';
-            case 'B' -> '\\';
-            case 'e' -> 27;
-            case 'f' -> '\f';
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'v' -> 11;
-            case '0' -> 0;
-            default -> {
-                if (Character.isLetterOrDigit(c)) {
-                    throw RegexParser.invalid("invalid escape \\ sequence");
-                }
-                yield c;
-            }
-        };
-    }
-
-    static boolean isWord(int c) {
-        return c == '_' || Character.isLetterOrDigit(c);
+    /** Escapes ASCII punctuation, which may be syntax, and surrogates, which may form a pair. */
+    private static String literal(int c) {
+        return (c < 128 && !isWord(c)) || Character.getType(c) == Character.SURROGATE
+                ? "\\x{" + Integer.toHexString(c) + '}'
+                : Character.toString(c);
     }
 
     private static boolean isSpace(int c) {
-        return c == ' ' || (c >= '\t' && c <= '\r') || Character.isSpaceChar(c);
+        return (c >= '\t' && c <= '\r') || Character.isSpaceChar(c);
     }
 }

@@ -35,19 +35,19 @@ public final class RegexFunctions {
         String text = String.valueOf(arguments[0]);
         String pattern = String.valueOf(arguments[1]);
         String flags = arguments.length > 3 ? String.valueOf(arguments[3]) : "";
-        RegularExpression compiled = compiled(pattern, flags);
+        RegularExpression compiled = compiled(pattern, flags, budget);
         int[] characters = text.codePoints().toArray();
         if (name.equals(REPLACE)) {
             String by = String.valueOf(arguments[2]);
             return replace(characters, compiled, by, flags.indexOf('g') >= 0, budget);
         }
-        int[] found = compiled.find(characters, 0, budget);
+        int[] found = compiled.find(compiled.frame(characters), 0, budget);
         return found == null
                 ? null
                 : group(characters, found, name.equals(SUBSTRING) && found.length > 2 ? 1 : 0);
     }
 
-    private RegularExpression compiled(String pattern, String flags) {
+    private RegularExpression compiled(String pattern, String flags, Budget budget) {
         if (!flags.matches("[gi]*")) {
             throw new QueryException(
                     SqlState.INVALID_PARAMETER_VALUE,
@@ -57,6 +57,7 @@ public final class RegexFunctions {
         RegularExpression last = expression;
         if (last == null || !(flags + pattern).equals(known)) {
             last = RegularExpression.of(pattern, flags.indexOf('i') >= 0);
+            budget.retain(last.bytes() - (expression == null ? 0 : expression.bytes()));
             expression = last;
             known = flags + pattern;
         }
@@ -66,10 +67,11 @@ public final class RegexFunctions {
     private static String replace(
             int[] text, RegularExpression compiled, String by, boolean all, Budget budget) {
         StringBuilder result = new StringBuilder();
+        FramedText framed = compiled.frame(text);
         int copied = 0;
         int from = 0;
         while (from <= text.length) {
-            int[] found = compiled.find(text, from, budget);
+            int[] found = compiled.find(framed, from, budget);
             if (found == null) {
                 break;
             }

@@ -5,7 +5,7 @@ import io.nextval.server.query.value.Budget;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 
-/** What the right side of LIKE, SIMILAR TO or {@code ~} says. */
+/** The compiled right operand of LIKE, SIMILAR TO or {@code ~}. */
 public interface TextPattern {
     /** Makes a pattern of a text; throws {@code QueryException} if it is none. */
     interface Maker {
@@ -19,6 +19,11 @@ public interface TextPattern {
 
     boolean matches(String text, Budget budget);
 
+    /** Estimates the memory that this pattern takes beyond its source text. */
+    default long bytes() {
+        return 0;
+    }
+
     /** Returns what makes the patterns of an operator. */
     static Maker maker(SqlOperator operator) {
         SqlKind kind = operator.getKind();
@@ -29,13 +34,24 @@ public interface TextPattern {
                 return (text, budget) -> like.matches(text);
             };
         } else if (kind == SqlKind.SIMILAR) {
-            return (pattern, escape) -> RegularExpression.similar(pattern, escape)::matches;
+            return (pattern, escape) -> of(RegularExpression.similar(pattern, escape), true);
         }
         boolean ignoreCase = kind == SqlKind.POSIX_REGEX_CASE_INSENSITIVE;
         boolean wanted = !operator.getName().startsWith("NEGATED");
-        return (pattern, escape) -> {
-            RegularExpression expression = RegularExpression.of(pattern, ignoreCase);
-            return (text, budget) -> expression.matches(text, budget) == wanted;
+        return (pattern, escape) -> of(RegularExpression.of(pattern, ignoreCase), wanted);
+    }
+
+    private static TextPattern of(RegularExpression expression, boolean wanted) {
+        return new TextPattern() {
+            @Override
+            public boolean matches(String text, Budget budget) {
+                return expression.matches(text, budget) == wanted;
+            }
+
+            @Override
+            public long bytes() {
+                return expression.bytes();
+            }
         };
     }
 }

@@ -8,12 +8,13 @@ import java.math.BigDecimal;
 
 /** What one run of a query may still use. One thread, but {@link #cancel} is for any. */
 public final class Budget {
-    private static final int STEPS_BETWEEN_LOOKS = 1_024;
+    private static final int STEPS_BETWEEN_CHECKS = 1_024;
     private static final int ROW_BYTES = 64;
 
     private final long endNanos;
     private final long heldBytesMax;
     private long heldBytes;
+    private long retainedBytes;
     private int steps;
     private volatile boolean cancelled;
 
@@ -27,10 +28,15 @@ public final class Budget {
         cancelled = true;
     }
 
-    /** Says that a row is looked at. */
+    /** Counts one step, such as examining a row. */
     public void step() {
-        steps++;
-        if (steps >= STEPS_BETWEEN_LOOKS) {
+        steps(1);
+    }
+
+    /** Counts steps, and throws 57014 if the query has been canceled or has timed out. */
+    public void steps(int count) {
+        steps += count;
+        if (steps >= STEPS_BETWEEN_CHECKS) {
             steps = 0;
             if (cancelled) {
                 throw new QueryException(
@@ -50,7 +56,17 @@ public final class Budget {
     /** Says that a row is kept until the end of the run. */
     public void hold(@Nullable Object[] row) {
         heldBytes += bytes(row);
-        if (heldBytes > heldBytesMax) {
+        checkMemory();
+    }
+
+    /** Counts memory that {@link #release} does not free, such as a compiled pattern. */
+    public void retain(long bytes) {
+        retainedBytes += bytes;
+        checkMemory();
+    }
+
+    private void checkMemory() {
+        if (heldBytes + retainedBytes > heldBytesMax) {
             throw new QueryException(
                     SqlState.PROGRAM_LIMIT,
                     "the query needs more memory than the "

@@ -17,6 +17,19 @@ public final class QueryLimits {
     /** Longest text that a function may make, in UTF-16 units; a longer one is 54000. */
     static final int TEXT_CHARS_MAX = 1 << 20;
 
+    /** Maximum length of a regular expression, in UTF-16 units; more is 2201B. */
+    public static final int REGEX_CHARS_MAX = 20_000;
+
+    /**
+     * Maximum length of a regular expression after translation; more is 2201B. RE2/J parses in
+     * quadratic time and cannot be interrupted. A literal takes about 25 characters and a Unicode
+     * class such as {@code \w} about 2,500, or twice that if case is ignored.
+     */
+    public static final int REGEX_TRANSLATED_CHARS_MAX = 100_000;
+
+    /** Maximum estimated size of a compiled regular expression; more is 2201B. */
+    public static final int REGEX_INSTRUCTIONS_MAX = 20_000;
+
     /** Most digits of a numeric, before and behind the point; more is 22003. */
     public static final int NUMERIC_DIGITS_MAX = 10_000;
 
