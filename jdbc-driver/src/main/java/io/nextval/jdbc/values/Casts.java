@@ -12,9 +12,9 @@ import java.time.ZoneId;
 import java.util.Locale;
 
 /**
- * Values of SQL types, as PostgreSQL casts them: whole numbers round, texts are parsed, and what
- * does not fit is 22003 or, for texts, 22P02. Only for what the driver computes itself; queries of
- * the catalog are cast by the server. Stateless.
+ * Casts values by PostgreSQL's rules: numbers are rounded to integers and strings are parsed. A
+ * value out of range is 22003, and a malformed string is 22P02. Used for the rows that the driver
+ * computes, and by the server for casts to integers and of {@code number_for}. Stateless.
  */
 public final class Casts {
     private Casts() {}

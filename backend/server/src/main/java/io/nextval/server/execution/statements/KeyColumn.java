@@ -1,10 +1,10 @@
 package io.nextval.server.execution.statements;
 
+import io.nextval.jdbc.values.Casts;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.monitoring.instruments.EntryTimes;
-import io.nextval.sql.DataType;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
@@ -19,13 +19,14 @@ import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
 
-import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /**
- * How the number of a key is shown: as a row of one column, perhaps with a cast. Immutable.
+ * The result column of {@code number_for}, with its optional cast. Immutable.
  *
- * @param type as {@code int8}
+ * @param type short type name, such as {@code int8}
  */
 record KeyColumn(String label, String type) {
 
@@ -38,7 +39,7 @@ record KeyColumn(String label, String type) {
         throw SelectPlanner.castOfCast();
     }
 
-    /** The way back for the answer of a group, which knows numbers and no rows. */
+    /** Wraps the replies so that the number in a group's response becomes a one-row result. */
     Replies on(Replies replies) {
         return new Replies() {
             @Override
@@ -80,20 +81,13 @@ record KeyColumn(String label, String type) {
     }
 
     private Frame row(long number, List<Notice> notices) {
-        Object value =
-                switch (type) {
-                    case "text" -> String.valueOf(number);
-                    case "numeric" -> BigDecimal.valueOf(number);
-                    case "float8" -> (double) number;
-                    default -> number;
-                };
-        DataType bounds =
-                type.equals("int2")
-                        ? DataType.SMALLINT
-                        : type.equals("int4") ? DataType.INTEGER : DataType.BIGINT;
-        if (number < bounds.min() || number > bounds.max()) {
-            return FailureFrames.of(
-                    SqlState.NUMBER_OUT_OF_RANGE, bounds.sqlName() + " out of range");
+        Object value;
+        try {
+            // As in PostgreSQL, bigint has no cast to these two types; the number passes unchanged.
+            boolean castable = !type.equals("bool") && !type.equals("timestamptz");
+            value = castable ? Casts.to(number, type, ZoneOffset.UTC) : Long.valueOf(number);
+        } catch (SQLException e) {
+            return FailureFrames.of(SqlState.NUMBER_OUT_OF_RANGE, String.valueOf(e.getMessage()));
         }
         return new Result(
                 List.of(new ResultColumn(label, type)), List.of(List.of(value)), -1, notices);

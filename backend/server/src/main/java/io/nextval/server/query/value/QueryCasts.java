@@ -1,5 +1,8 @@
 package io.nextval.server.query.value;
 
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.jdbc.values.Casts;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -12,12 +15,16 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.Locale;
 
 /**
- * Values from one type to another in queries that the server answers, by all of PostgreSQL's rules
- * for texts; what cannot be cast is a {@link QueryException}.
+ * Casts values in the queries that the server evaluates, by PostgreSQL's rules. A failed cast
+ * throws {@link QueryException}. Stateless.
+ *
+ * <p>Casts to integers use the driver's {@link Casts}. The others differ from the driver's in the
+ * spellings that they accept, in rounding and in their limits.
  */
 public final class QueryCasts {
     private static final int DOUBLE_DIGITS = 15;
@@ -59,35 +66,18 @@ public final class QueryCasts {
         };
     }
 
-    /** Rounds to one of the integer types. */
+    /** Rounds to int2 or int4, or for any other type name to int8. */
     public static Long integer(Object value, String typeName) {
-        return switch (typeName) {
-            case "int2" -> integer(value, typeName, Short.MIN_VALUE, Short.MAX_VALUE);
-            case "int4" -> integer(value, typeName, Integer.MIN_VALUE, Integer.MAX_VALUE);
-            default -> integer(value, typeName, Long.MIN_VALUE, Long.MAX_VALUE);
-        };
-    }
-
-    private static Long integer(Object value, String typeName, long min, long max) {
-        BigDecimal number;
-        if (value instanceof Long known) {
-            number = BigDecimal.valueOf(known);
-        } else if (value instanceof BigDecimal decimal) {
-            number = decimal.setScale(0, RoundingMode.HALF_UP);
-        } else if (value instanceof Double real) {
-            if (real.isNaN() || real.isInfinite()) {
-                throw outOfRange(typeName);
-            }
-            number = new BigDecimal(Math.rint(real));
-        } else if (value instanceof Boolean flag) {
-            number = flag ? BigDecimal.ONE : BigDecimal.ZERO;
-        } else if (value instanceof String text) {
-            String digits = text.trim();
-            if (!digits.matches("[+-]?[0-9]{1,200}")) {
-                throw badText(typeName, text);
-            }
-            number = new BigDecimal(digits);
-            if (isOutside(number, min, max)) {
+        if (!(value instanceof Number || value instanceof Boolean || value instanceof String)) {
+            throw cannot(value, typeName);
+        } else if (value instanceof String text && !text.trim().matches("[+-]?[0-9]{1,200}")) {
+            throw badText(typeName, text);
+        }
+        String target = typeName.equals("int2") || typeName.equals("int4") ? typeName : "int8";
+        try {
+            return (Long) requireNonNull(Casts.to(value, target, ZoneOffset.UTC));
+        } catch (SQLException e) {
+            if (value instanceof String text) {
                 throw new QueryException(
                         SqlState.NUMBER_OUT_OF_RANGE,
                         "value \""
@@ -95,18 +85,8 @@ public final class QueryCasts {
                                 + "\" is out of range for type "
                                 + Types.displayName(typeName));
             }
-        } else {
-            throw cannot(value, typeName);
-        }
-        if (isOutside(number, min, max)) {
             throw outOfRange(typeName);
         }
-        return number.longValueExact();
-    }
-
-    private static boolean isOutside(BigDecimal number, long min, long max) {
-        return number.compareTo(BigDecimal.valueOf(min)) < 0
-                || number.compareTo(BigDecimal.valueOf(max)) > 0;
     }
 
     private static BigDecimal numeric(Object value) {
