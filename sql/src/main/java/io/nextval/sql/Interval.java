@@ -39,13 +39,13 @@ public final class Interval {
         }
         if (end == 0 || end < text.length()) {
             throw invalid(
-                    "invalid length of time: \"" + Errors.shorten(text) + '"',
+                    "invalid duration: \"" + Errors.shorten(text) + '"',
                     "write a number and a unit, as in '400 days'",
                     position);
         } else if (seconds < 1 || seconds > SECONDS_MAX) {
             throw invalid(
-                    "length of time out of range: \"" + Errors.shorten(text) + '"',
-                    "it can be '1 second' to '100 years'",
+                    "duration out of range: \"" + Errors.shorten(text) + '"',
+                    "the range is '1 second' to '100 years'",
                     position);
         }
         return seconds;

@@ -95,7 +95,7 @@ public final class KeyText {
         }
         throw Errors.error(
                 SqlState.UNDEFINED_FUNCTION,
-                "the key of number_for must be a text, an integer, a UUID or bytes",
+                "the key of number_for must be a string, an integer, a UUID or bytes",
                 "pass other values as text",
                 position);
     }

@@ -66,8 +66,7 @@ public final class Parser {
         } catch (RuntimeException e) {
             // Calcite's node classes check some of their arguments with unchecked exceptions.
             SqlException unreadable =
-                    Errors.error(
-                            SqlState.SYNTAX_ERROR, "the statement cannot be understood", "", 0);
+                    Errors.error(SqlState.SYNTAX_ERROR, "the statement cannot be parsed", "", 0);
             unreadable.initCause(e);
             throw unreadable;
         }
@@ -107,12 +106,12 @@ public final class Parser {
                 }
             }
         } catch (SqlException e) {
-            throw new IllegalStateException("the parser does not parse its own examples", e);
+            throw new IllegalStateException("a warm-up statement cannot be parsed", e);
         }
         for (String mistake : MISTAKES) {
             try {
                 parse(mistake);
-                throw new IllegalStateException("the parser takes what is wrong");
+                throw new IllegalStateException("the parser accepted an invalid warm-up statement");
             } catch (SqlException expected) {
                 // Reading an error loads classes of its own.
             }

@@ -29,7 +29,7 @@ final class Secrets {
                 message.endsWith(NEAR)
                         ? message.substring(0, message.length() - NEAR.length())
                         : message.strip(),
-                "The text is not quoted, since it may hold a password.",
+                "The statement is not shown because it may contain a password.",
                 e.hint(),
                 e.position());
     }

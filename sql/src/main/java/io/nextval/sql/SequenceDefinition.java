@@ -32,11 +32,11 @@ public record SequenceDefinition(
 
     /** Why accounts and blocks of numbers that a driver hands out by itself exclude each other. */
     public static final String ACCOUNTS_WITH_CACHE =
-            "a sequence WITH ACCOUNTS cannot have CACHE: say NO CACHE ORDER, or WITHOUT ACCOUNTS";
+            "a sequence WITH ACCOUNTS cannot have CACHE: specify NO CACHE ORDER, or WITHOUT ACCOUNTS";
 
     /** Why accounts and numbers that come again exclude each other. */
     public static final String ACCOUNTS_WITH_CYCLE =
-            "a sequence WITH ACCOUNTS cannot CYCLE: say NO CYCLE, or WITHOUT ACCOUNTS";
+            "a sequence WITH ACCOUNTS cannot CYCLE: specify NO CYCLE, or WITHOUT ACCOUNTS";
 
     /** One that says nothing of keys and accounts. */
     public SequenceDefinition(

@@ -1,27 +1,25 @@
 /**
- * Nextval's SQL, for the server: texts become statements, and statements texts.
+ * Parses and prints Nextval's SQL for the server. All classes are immutable or stateless, and
+ * thread-safe.
  *
- * <p>In: any text, also one that somebody wrote to do harm. {@link io.nextval.sql.Parser#read}
- * gives what it means as a {@link io.nextval.sql.statement.Statement}, or throws a {@link
- * io.nextval.sql.SqlException} with a SQLSTATE, the place and often a hint; nothing else. {@link
- * io.nextval.sql.StatementText} writes the canonical text, which means the same. Names, options of
- * sequences and types are here too, since all of the server speaks of them.
+ * <p>{@link Parser#read} accepts untrusted input. It returns a {@link
+ * io.nextval.sql.statement.Statement} or throws a {@link SqlException} with a SQLSTATE, a position
+ * and often a hint; it throws nothing else. {@link StatementText} prints the equivalent canonical
+ * SQL. Names, sequence options and data types are also here, because the whole server uses them.
  *
- * <p>The way of a text: {@code text} cuts and checks it, {@code reading} makes the statement, which
- * is one of those in {@code statement}.
+ * <p>The package {@code text} tokenizes and checks the input, and {@code reading} parses it into
+ * one of the records in {@code statement}.
  *
- * <p>What is dangerous: the text of a statement about a user holds the password, so it must not be
- * shown or logged. A short text may mean much work; each limit is in {@link
- * io.nextval.sql.SqlLimits}. Types of Calcite stay behind this package, but for the tree that
- * {@link io.nextval.sql.Parser#queryTree} gives.
+ * <p>The SQL of a statement about a user can contain a password and must not be displayed or
+ * logged. A short statement can cause much work; {@link SqlLimits} lists the limits. The API
+ * exposes no Calcite types except the tree that {@link Parser#queryTree} returns.
  *
- * <p>All is immutable or a pure function, usable from any thread.
- *
- * <p><b>Why Calcite for queries, and not for commands.</b> Tools send any SELECT to the catalog,
- * which takes a whole grammar and a planner for its trees. Commands have no expressions, but a
- * dozen vendors' spellings in any order. Calcite's grammar looks one token ahead: it cannot tell
- * {@code RESTART} from a name, and it answers a wrong word with everything that it would have
- * taken. And a process that only creates a sequence need not load it.
+ * <p><b>Why Calcite parses queries but not commands.</b> Tools send arbitrary SELECTs over the
+ * system views, which requires a full grammar and a planner. Commands have no expressions, but
+ * accept the options of a dozen vendors in any order. Calcite's grammar has one token of lookahead,
+ * so it cannot distinguish {@code RESTART} from a name, and its syntax errors list every token that
+ * it would have accepted. Also, a process that only creates a sequence does not need to load
+ * Calcite.
  */
 @NullMarked
 package io.nextval.sql;

@@ -59,7 +59,7 @@ final class LastKnownIT {
                     SQLWarning warning = statement.getWarnings();
                     assertThat((Throwable) warning).as(list).isNotNull();
                     assertThat(warning.getSQLState()).isEqualTo("01NV2");
-                    assertThat(warning.getMessage()).contains("may be old", "majority");
+                    assertThat(warning.getMessage()).contains("may be stale", "majority");
                 }
                 for (String promise : PROMISES) {
                     assertThat(Sql.failure(url + "?retryTimeout=6000", promise).getSQLState())

@@ -1,17 +1,17 @@
 /**
- * How the rows of a statement come about.
+ * Produces the result rows of a statement in the driver.
  *
- * <p>In go a program, its parameters and the {@link io.nextval.jdbc.rows.Session}; {@link
- * io.nextval.jdbc.rows.Evaluation} checks all that can be wrong, then draws and sets numbers, and
- * out come {@link io.nextval.jdbc.rows.Rows}. All numbers of a result are one request for each
- * sequence where that is possible ({@code GrantedRows}), else they are drawn while the rows are
- * read ({@code SteppedRows}). What a server answered in full is a {@code ListedRows}.
+ * <p>{@link Evaluation} takes a compiled plan, its parameters and the {@link Session}. It validates
+ * them, draws and sets sequence values, and produces {@link Rows}. Where possible, one request per
+ * sequence fetches all values of a result ({@code GrantedRows}); otherwise values are drawn as the
+ * rows are read ({@code SteppedRows}). {@code ListedRows} holds a result that a server returned in
+ * full.
  *
- * <p>The session lives here, not in a server: its schemas, variables, and for each sequence the
- * number that CURRVAL gives ({@code SessionNumbers}).
+ * <p>The driver, not the server, holds the session state: schemas, variables and the CURRVAL of
+ * each sequence ({@code SessionNumbers}).
  *
- * <p>Dangerous to change: the order of columns within a row and of rows, which is the order in
- * which their numbers were drawn; and that nothing is drawn before everything was checked.
+ * <p>Two invariants must hold. Rows, and the columns within a row, appear in the order in which
+ * their values were drawn. No value is drawn until validation has succeeded.
  */
 @NullMarked
 package io.nextval.jdbc.rows;

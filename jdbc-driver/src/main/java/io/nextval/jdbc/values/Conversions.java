@@ -41,7 +41,8 @@ public final class Conversions {
         try {
             return decimal.longValueExact();
         } catch (ArithmeticException e) {
-            throw Errors.outOfRange("the value " + decimal + " is no whole number of type bigint");
+            throw Errors.outOfRange(
+                    "the value " + decimal + " is not an integer in the range of bigint");
         }
     }
 
@@ -260,7 +261,7 @@ public final class Conversions {
         try {
             return decimal.toBigIntegerExact();
         } catch (ArithmeticException e) {
-            throw Errors.outOfRange("the value " + decimal + " is no whole number");
+            throw Errors.outOfRange("the value " + decimal + " is not an integer");
         }
     }
 }

@@ -187,7 +187,10 @@ public final class Errors {
     }
 
     public static SQLException batchTooLong(int max) {
-        return of("a batch has at most " + max + " statements; execute it", "54000", false);
+        return of(
+                "a batch can have at most " + max + " statements; execute it before adding more",
+                "54000",
+                false);
     }
 
     /**
@@ -211,9 +214,7 @@ public final class Errors {
     /** A statement of a batch that would return rows without drawing anything. */
     public static SQLException rowsInBatch(String tag) {
         return new SQLNonTransientException(
-                "a batch takes commands and statements that draw or set numbers, and not a "
-                        + tag
-                        + " that only returns rows; use executeQuery",
+                "a batch cannot contain a " + tag + " that only returns rows; use executeQuery",
                 "0100E");
     }
 
@@ -225,8 +226,7 @@ public final class Errors {
 
     public static SQLException severalResults() {
         return new SQLNonTransientException(
-                "executeQuery needs a text with one statement; use execute and getMoreResults",
-                "0100E");
+                "executeQuery needs a single statement; use execute and getMoreResults", "0100E");
     }
 
     /** Says what of the same text was executed before, if the error does not say it already. */

@@ -29,7 +29,9 @@ public final class TextStreams {
                 text.append(piece, 0, count);
                 if (text.length() > ClientLimits.SQL_CHARS_MAX) {
                     throw Errors.badArgument(
-                            "a text has at most " + ClientLimits.SQL_CHARS_MAX + " characters");
+                            "a string can have at most "
+                                    + ClientLimits.SQL_CHARS_MAX
+                                    + " characters");
                 }
             }
         } catch (IOException e) {

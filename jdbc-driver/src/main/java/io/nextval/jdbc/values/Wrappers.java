@@ -15,7 +15,8 @@ public final class Wrappers {
         if (type.isInstance(self)) {
             return type.cast(self);
         }
-        throw Errors.badArgument(self.getClass().getName() + " is no " + type.getName());
+        throw Errors.badArgument(
+                self.getClass().getName() + " is not a wrapper for " + type.getName());
     }
 
     public static boolean isWrapper(Object self, @Nullable Class<?> type) {

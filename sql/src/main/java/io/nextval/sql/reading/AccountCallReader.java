@@ -55,7 +55,7 @@ final class AccountCallReader {
         if (item != found) {
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
-                    function.word() + " with anything beside it is not supported",
+                    function.word() + " must be the only expression in the statement",
                     function.hint(),
                     position);
         }
@@ -88,8 +88,8 @@ final class AccountCallReader {
         } else if (given > SqlLimits.ACCOUNT_NUMBERS_MAX) {
             throw Errors.error(
                     SqlState.PROGRAM_LIMIT,
-                    given + " numbers are more than the limit of " + SqlLimits.ACCOUNT_NUMBERS_MAX,
-                    "name them in several calls",
+                    given + " numbers exceed the limit of " + SqlLimits.ACCOUNT_NUMBERS_MAX,
+                    "split them across several calls",
                     position);
         }
         List<Expression> numbers = new ArrayList<>();

@@ -66,8 +66,8 @@ final class ClusterReader {
         if (host.length() > HOST_CHARS_MAX || !HOST.matcher(host).matches()) {
             throw Errors.error(
                     SqlState.INVALID_PARAMETER_VALUE,
-                    '"' + Errors.shorten(host) + "\" is not the name or the address of a host",
-                    "it stands without a port, as in ALTER CLUSTER ADD HOST 'db4'",
+                    '"' + Errors.shorten(host) + "\" is not a valid host name or address",
+                    "omit the port, as in ALTER CLUSTER ADD HOST 'db4'",
                     position);
         }
         return host;
@@ -103,7 +103,7 @@ final class ClusterReader {
         if (next != null && next.isSymbol('-') && next.start() == token.end()) {
             throw Errors.syntaxAt(
                     next.text(),
-                    "a name with a hyphen stands in quotes: '" + name + rest() + "'",
+                    "quote a name that contains a hyphen: '" + name + rest() + "'",
                     next.position());
         }
         return Identifier.checkLength(name, token.position());

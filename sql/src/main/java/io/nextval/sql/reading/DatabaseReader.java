@@ -27,7 +27,7 @@ final class DatabaseReader {
         if (database.isBlank() || database.chars().anyMatch(Character::isISOControl)) {
             throw Errors.error(
                     SqlState.INVALID_PARAMETER_VALUE,
-                    "a database's label has a character that can be seen, and no control characters",
+                    "a database label must not be blank or contain control characters",
                     "",
                     position);
         }

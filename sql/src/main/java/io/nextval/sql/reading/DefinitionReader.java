@@ -59,7 +59,7 @@ final class DefinitionReader {
                     "type",
                     "view");
 
-    private static final String KINDS = "there are sequences, schemas and users";
+    private static final String KINDS = "the supported objects are sequences, schemas and users";
     private static final String COMMENT_OBJECT = "COMMENT ON ";
 
     private final Tokens tokens;
@@ -121,7 +121,7 @@ final class DefinitionReader {
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     "renaming a sequence is not supported",
-                    "create one of the new name that starts with the next number of this one",
+                    "create a sequence with the new name that starts at this sequence's next value",
                     position);
         }
         if (tokens.accept("OWNER")) {
@@ -202,14 +202,14 @@ final class DefinitionReader {
         return owner(name, ifExists);
     }
 
-    /** Takes OWNER TO without effect, as dumps write it: a schema belongs to who made it. */
+    /** Takes OWNER TO without effect, as dumps write it: a schema is owned by its creator. */
     private Statement ownerOfSchema(int position) throws SqlException {
         String schema = Identifier.quoteIfNeeded(tokens.name());
         if (!tokens.accept("OWNER", "TO")) {
             throw Errors.notSupported("ALTER SCHEMA", position);
         }
         String owner = new UserReader(tokens).reference().toSql();
-        tokens.notice("ALTER SCHEMA has no effect: a schema belongs to who made it");
+        tokens.notice("ALTER SCHEMA has no effect: a schema is owned by its creator");
         return nothing("ALTER SCHEMA " + schema + " OWNER TO " + owner);
     }
 

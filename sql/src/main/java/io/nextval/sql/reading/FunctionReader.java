@@ -26,10 +26,10 @@ final class FunctionReader {
             "function currval takes one argument, the name of a sequence as a string";
     private static final String LASTVAL = "function lastval takes no argument";
     private static final String SETVAL =
-            "function setval takes the name of a sequence, an integer and perhaps a boolean";
+            "function setval takes the name of a sequence, an integer and an optional boolean";
 
     private static final String NUMBER_FOR =
-            "function number_for takes the name of a sequence and a key: a text, an integer,"
+            "function number_for takes the name of a sequence and a key: a string, an integer,"
                     + " a UUID or bytes";
 
     /** A cast to one of these does not change what an argument means. */

@@ -53,8 +53,8 @@ final class OptionsReader {
     /** Oracle's words that would make other numbers, and why they cannot. */
     private static final Map<String, String> NOT_SUPPORTED =
             Map.of(
-                    "scale", "it puts digits of the session before each number; leave it out",
-                    "shard", "it puts the number of the shard before each number; leave it out",
+                    "scale", "it prefixes each value with session digits; omit it",
+                    "shard", "it prefixes each value with the shard number; omit it",
                     "session", "numbers are unique in the whole cluster, not in a session");
 
     private enum Option {
@@ -243,7 +243,7 @@ final class OptionsReader {
             throw Errors.error(
                     SqlState.SYNTAX_ERROR,
                     "conflicting or redundant options",
-                    "say each option once",
+                    "specify each option once",
                     position);
         }
     }
@@ -267,7 +267,12 @@ final class OptionsReader {
         if (number == null || !Numbers.isBeyond(number, last)) {
             return number == null ? tokens.bigint() : Numbers.bigint(number, position);
         }
-        tokens.notice(option + " " + Errors.shorten(number) + " is beyond bigint: it is " + last);
+        tokens.notice(
+                option
+                        + " "
+                        + Errors.shorten(number)
+                        + " is out of range for bigint; using "
+                        + last);
         return last;
     }
 

@@ -126,9 +126,8 @@ final class SelectReader {
             if (expression instanceof Expression.NumberFor && !alone) {
                 throw Errors.error(
                         SqlState.FEATURE_NOT_SUPPORTED,
-                        "anything beside number_for is not supported",
-                        "let it stand alone: SELECT number_for('name', 'key'). A batch asks for"
-                                + " many at once",
+                        "number_for must be the only expression in the statement",
+                        "write SELECT number_for('name', 'key'); use a batch for many keys",
                         Positions.of(place, source));
             }
         }
@@ -202,7 +201,7 @@ final class SelectReader {
     private RowSource series(SqlCall function) throws SqlException {
         int position = Positions.of(function, source);
         if (!expressions.functionName(function).equals(SERIES)) {
-            throw Errors.notSupported("SELECT from a function but " + SERIES, position);
+            throw Errors.notSupported("SELECT from a function other than " + SERIES, position);
         }
         if (function.operandCount() == 3) {
             throw Errors.notSupported(SERIES + " with a step", position);

@@ -58,7 +58,7 @@ final class SetConfigReader {
             throw Errors.error(
                     SqlState.UNDEFINED_FUNCTION,
                     "function set_config takes the name of a setting, its value and a boolean",
-                    "write them out, as set_config('search_path', 'shop', false), or use SET",
+                    "pass literals, as in set_config('search_path', 'shop', false), or use SET",
                     0);
         }
         String name = Identifier.fold(String.valueOf(text(call.operand(0))));

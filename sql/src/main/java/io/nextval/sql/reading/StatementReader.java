@@ -103,7 +103,7 @@ public final class StatementReader {
 
     private static final String EXPECTED = "expected a statement such as SELECT, CREATE or SHOW";
     private static final String BESIDE =
-            "beside numbers of sequences a query may have constants, parameters and casts";
+            "a query with sequence functions may also use only constants, parameters and casts";
 
     private final SourceText source;
     private final Names names;

@@ -56,7 +56,7 @@ final class SyntaxErrors {
                         ? Errors.error(
                                 SqlState.NUMBER_OUT_OF_RANGE, "a number is out of range", "", 0)
                         : Errors.error(
-                                SqlState.SYNTAX_ERROR, "the statement cannot be understood", "", 0);
+                                SqlState.SYNTAX_ERROR, "the statement cannot be parsed", "", 0);
         without.initCause(error);
         return without;
     }

@@ -66,7 +66,7 @@ final class TreeSize {
                     "the statement reads more than "
                             + SqlLimits.RELATIONS_MAX
                             + " tables and subqueries",
-                    "each use of a WITH query counts with all that it reads",
+                    "each use of a WITH query counts all of its tables and subqueries",
                     0);
         }
         if (size.nodes > SqlLimits.EXPANDED_NODES_MAX) {
@@ -74,8 +74,7 @@ final class TreeSize {
                     SqlState.TOO_COMPLEX,
                     "the statement has more than "
                             + SqlLimits.EXPANDED_NODES_MAX
-                            + " parts when BETWEEN, CASE, COALESCE, IN, NULLIF and WITH are"
-                            + " written out",
+                            + " parts when BETWEEN, CASE, COALESCE, IN, NULLIF and WITH are expanded",
                     "nest them less deeply, or make the lists shorter",
                     0);
         }

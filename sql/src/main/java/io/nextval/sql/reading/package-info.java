@@ -1,17 +1,16 @@
 /**
- * Makes a statement of a checked text. Called by {@link io.nextval.sql.Parser} alone.
+ * Parses a checked {@link io.nextval.sql.text.SourceText} into a {@link
+ * io.nextval.sql.statement.Statement}. Only {@link io.nextval.sql.Parser} calls this package. Each
+ * reader parses one statement on one thread, and error positions refer to the original input.
  *
- * <p>In: a {@link io.nextval.sql.text.SourceText}. Out: a {@link
- * io.nextval.sql.statement.Statement}, or the error with its place in the text as it was sent.
- * {@code StatementReader} looks at the first word. Commands (CREATE, SET, SHOW …) are read word by
- * word from {@code Tokens}, by the reader of their kind. Queries go through the grammar that
- * Calcite generates; {@code SelectReader} takes those that need no engine, {@code QueryTree}
- * prepares the others for it.
+ * <p>{@code StatementReader} dispatches on the first keyword. Commands such as CREATE, SET and SHOW
+ * have hand-written readers over {@code Tokens}. Queries go through the generated Calcite grammar:
+ * {@code SelectReader} converts those that do not need the query engine, and {@code QueryTree}
+ * prepares the others for the engine.
  *
- * <p>What is dangerous: Calcite's tree may be far larger than its text, and its classes throw
- * unchecked exceptions; {@code TreeSize} measures each tree before anything walks it, and the
- * Parser catches the rest. The grammar loses quotes and exact places, so names are always read
- * again from the text. Each reader serves one statement and one thread.
+ * <p>Calcite's tree can be far larger than the input, so {@code TreeSize} measures each tree before
+ * other code traverses it. Calcite also throws unchecked exceptions, which the Parser catches. The
+ * grammar loses quotes and exact positions, so names are always reread from the input.
  */
 @NullMarked
 package io.nextval.sql.reading;

@@ -38,7 +38,7 @@ public record AccountCall(
         FORGET("forget takes the name of a sequence and the last number to forget", "'name', 17"),
         /** Moves the sequence forward past a number, and never back; it need not keep accounts. */
         ADVANCE(
-                "advance takes the name of a sequence, a number and perhaps a reason",
+                "advance takes the name of a sequence, a number and an optional reason",
                 "'name', 1000");
 
         private final String rule;

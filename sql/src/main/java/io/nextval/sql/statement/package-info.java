@@ -1,17 +1,18 @@
 /**
- * Statements as trees: one record for each kind, with names folded and defaults not filled in.
+ * The syntax tree: one record per kind of statement, with names case-folded and defaults not filled
+ * in.
  *
- * <p>They come from {@link io.nextval.sql.Parser}; the server makes some itself, for texts that it
- * shows. A new kind needs a reader, its text in {@link io.nextval.sql.StatementText}, and a place
- * in the server's planner; the compiler does not miss the one that was forgotten.
+ * <p>{@link io.nextval.sql.Parser} creates the records, and the server creates some in order to
+ * print SQL. A new kind needs a reader, a case in {@link io.nextval.sql.StatementText} and a case
+ * in the server's planner. The compiler does not detect a missing case.
  *
- * <p>A query is one of two: a {@link io.nextval.sql.statement.Select} holds expressions that need
- * no engine, and alone may draw numbers; a {@link io.nextval.sql.statement.Query} is still text,
- * for the engine behind the catalog, and never draws any.
+ * <p>There are two kinds of query. A {@link Select} holds expressions that do not need the query
+ * engine, and is the only query that can draw sequence values. A {@link Query} holds SQL text for
+ * the query engine.
  *
- * <p>What is dangerous: a record takes any name and number. Only those that were read are known to
- * be within the limits and to mean what their text says. {@link io.nextval.sql.statement.Password}
- * hides itself in {@code toString}, not in {@code toSql}.
+ * <p>The records accept any name and number. Only parsed statements are known to be within the
+ * limits and to match their SQL text. {@link Password} hides its value in {@code toString}, but not
+ * in {@code toSql}.
  */
 @NullMarked
 package io.nextval.sql.statement;

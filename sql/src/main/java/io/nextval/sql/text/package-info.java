@@ -1,15 +1,15 @@
 /**
- * SQL as characters: where words, quotes and comments begin and end, and which words are names.
+ * Lexical analysis: finds the boundaries of words, quotes and comments, and decides which words are
+ * identifiers.
  *
- * <p>In: any text. {@link io.nextval.sql.text.Scanner} cuts it into pieces, by PostgreSQL's rules,
- * and finds no errors. {@link io.nextval.sql.text.SourceText} takes one whole statement, refuses
- * what is unterminated, too long or nested too deep, and gives the text that the generated grammar
- * can read: comments, and words without a meaning here, become spaces; words that the grammar
- * reserves and PostgreSQL does not are marked as names.
+ * <p>{@link Scanner} tokenizes any input by PostgreSQL's rules and reports no errors. {@link
+ * SourceText} takes one statement and rejects it if it is unterminated, too long or nested too
+ * deeply. It then prepares the text for the generated grammar: comments and ignored keywords become
+ * spaces, and words that the grammar reserves but PostgreSQL does not are marked as identifiers.
  *
- * <p>What is dangerous: every change keeps the length of the text, as places in errors and the
- * names that are read again from the text depend on it. The limits are checked here because the
- * grammar has none: nothing may reach it that did not come through a SourceText.
+ * <p>Every rewrite must preserve the length of the text, because error positions and the names that
+ * are reread from the input depend on it. The grammar has no limits of its own, so all of its input
+ * must pass through a SourceText.
  */
 @NullMarked
 package io.nextval.sql.text;

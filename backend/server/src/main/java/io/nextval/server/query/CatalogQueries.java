@@ -2,9 +2,9 @@ package io.nextval.server.query;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
-import io.nextval.server.query.run.CatalogSource;
 import io.nextval.server.query.run.ClusterSource;
 import io.nextval.server.query.run.QueryData;
+import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.query.value.QueryException;
@@ -37,8 +37,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * Runs queries about the catalog on a few threads of its own. Any thread may call it. Takes Query,
- * Show, Explain and Select statements; a Select only if it calls no sequence function.
+ * Runs queries over the system views on its own thread pool. Thread-safe. Accepts Query, Show and
+ * Explain statements, and a Select that calls no sequence function.
  */
 public final class CatalogQueries implements AutoCloseable {
     private static final long EXISTENCE_MILLIS_MAX = 1_000;
@@ -54,11 +54,11 @@ public final class CatalogQueries implements AutoCloseable {
         this(new ClusterSource(view, clusterStatus), Clock.systemUTC());
     }
 
-    CatalogQueries(CatalogSource source, Clock clock) {
+    CatalogQueries(QuerySource source, Clock clock) {
         this(source, clock, new PlanCache());
     }
 
-    CatalogQueries(CatalogSource source, Clock clock, PlanCache plans) {
+    CatalogQueries(QuerySource source, Clock clock, PlanCache plans) {
         this.clock = clock;
         this.threads =
                 new ThreadPoolExecutor(
@@ -113,7 +113,8 @@ public final class CatalogQueries implements AutoCloseable {
 
     private static QueryException notAQuery() {
         return new QueryException(
-                SqlState.FEATURE_NOT_SUPPORTED, "a statement of this kind cannot be run so");
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "the query engine cannot run this kind of statement");
     }
 
     private CompletableFuture<Result> show(Show show, SessionInfo session) {
@@ -146,9 +147,9 @@ public final class CatalogQueries implements AutoCloseable {
                                 e.sqlState(),
                                 "there are too many sequences to show at once: " + e.getMessage(),
                                 "",
-                                "write SHOW SEQUENCES LIKE 'a%', or read them in parts: SELECT *"
-                                        + " FROM nextval.sequences WHERE name > 'the last one'"
-                                        + " ORDER BY name LIMIT 1000; \\ds of nextval sql lists all",
+                                "use SHOW SEQUENCES LIKE 'a%', or page through them: SELECT *"
+                                        + " FROM nextval.sequences WHERE name > 'previous name'"
+                                        + " ORDER BY name LIMIT 1000; \\ds in nextval sql lists all",
                                 0)
                         : cause);
     }
@@ -169,13 +170,11 @@ public final class CatalogQueries implements AutoCloseable {
             return found(names, session)
                     .thenApply(
                             rows -> {
-                                QueryData snapshot = engine.hints(rows);
+                                QueryData data = engine.hints(rows);
                                 Stream<String> lines =
                                         rows.stream()
                                                 .flatMap(
-                                                        row ->
-                                                                Explanations.of(row, snapshot)
-                                                                        .stream());
+                                                        row -> Explanations.of(row, data).stream());
                                 return texts(Explanations.COLUMNS, lines.toList());
                             });
         } else if (explained instanceof Show show) {
@@ -295,11 +294,12 @@ public final class CatalogQueries implements AutoCloseable {
                     SqlState.INTERNAL_ERROR, "the query cannot be planned: " + e.getCause());
         } catch (TimeoutException e) {
             throw new QueryException(
-                    SqlState.INSUFFICIENT_RESOURCES, "other queries keep the engine busy");
+                    SqlState.INSUFFICIENT_RESOURCES, "the query engine is busy with other queries");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new QueryException(
-                    SqlState.QUERY_CANCELED, "canceling statement because the node closes");
+                    SqlState.QUERY_CANCELED,
+                    "canceling statement because the node is shutting down");
         }
     }
 
@@ -322,7 +322,7 @@ public final class CatalogQueries implements AutoCloseable {
             if (e instanceof QueryException slow && slow.sqlState().equals(SqlState.TOO_COMPLEX)) {
                 return; // the machine is too busy now; a client's first query does the rest
             }
-            throw new IllegalStateException("the engine does not plan its own examples", e);
+            throw new IllegalStateException("a warm-up query cannot be planned", e);
         }
     }
 

@@ -105,7 +105,7 @@ final class ConstantSelect {
         }
         throw new QueryException(
                 SqlState.FEATURE_NOT_SUPPORTED,
-                "sequence functions beside tables are not supported");
+                "sequence functions in a query over tables are not supported");
     }
 
     private static long rowCount(RowSource source, Execution run) {

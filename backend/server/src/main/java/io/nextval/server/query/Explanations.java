@@ -66,8 +66,8 @@ final class Explanations {
     }
 
     /** Where the numbers of a sequence come from, and what holds for them. */
-    static List<String> of(SequenceRow row, QueryData snapshot) {
-        String leader = snapshot.leader(row.group());
+    static List<String> of(SequenceRow row, QueryData data) {
+        String leader = data.leader(row.group());
         List<String> lines = new ArrayList<>();
         lines.add("Sequence " + new QualifiedName(row.schema(), row.name()).toSql());
         lines.add("  Slot: " + Slots.of(row.schema(), row.name()));
@@ -82,7 +82,7 @@ final class Explanations {
             return (definition.cache() > 1
                             ? "strict (CACHE " + definition.cache() + " ORDER)"
                             : "strict (NO CACHE ORDER)")
-                    + ": unique, in order across the cluster, no gaps by failures";
+                    + ": unique, in order across the cluster, no gaps caused by failures";
         }
         return "cached (CACHE "
                 + definition.cache()

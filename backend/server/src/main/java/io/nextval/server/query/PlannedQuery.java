@@ -48,7 +48,7 @@ record PlannedQuery(
     }
 
     /** True if all nodes must be asked how they are. */
-    boolean readsFigures() {
+    boolean readsReport() {
         return reads(fill -> fill == CatalogView.Fill.FIGURES);
     }
 

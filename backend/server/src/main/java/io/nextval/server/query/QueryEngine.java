@@ -3,11 +3,11 @@ package io.nextval.server.query;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
-import io.nextval.server.query.run.CatalogSource;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.QueryData;
+import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
@@ -50,14 +50,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Plans and runs queries. In three steps, of which only the second waits, and on no thread: the
- * plan says what must be read, the source reads it, the plan runs over it.
+ * Plans and runs queries for {@link CatalogQueries}. The plan determines which data is needed, the
+ * {@link QuerySource} fetches it, and the plan runs over it. Only the fetch waits, and it blocks no
+ * thread.
  */
 final class QueryEngine {
     /** Nearly every name is near to a shorter one. */
     private static final int HINTED_CHARS_MIN = 3;
 
-    private final CatalogSource source;
+    private final QuerySource source;
     private final Executor threads;
     private final Clock clock;
     private final PlanCache plans;
@@ -66,7 +67,7 @@ final class QueryEngine {
      * @param threads where plans are made and run
      * @param clock gives {@code now()}
      */
-    QueryEngine(CatalogSource source, PlanCache plans, Executor threads, Clock clock) {
+    QueryEngine(QuerySource source, PlanCache plans, Executor threads, Clock clock) {
         this.plans = plans;
         this.source = source;
         this.threads = threads;
@@ -77,7 +78,7 @@ final class QueryEngine {
         return plans;
     }
 
-    CatalogSource source() {
+    QuerySource source() {
         return source;
     }
 
@@ -106,9 +107,9 @@ final class QueryEngine {
             Set<QualifiedName> names = plan.sequences(before);
             SequenceChoice choice = names == null ? plan.choice(before) : SequenceChoice.ALL;
             Set<Integer> old = new ConcurrentSkipListSet<>();
-            CatalogSource from = plan.lists() ? source.orLastKnown(old::add, threads) : source;
+            QuerySource from = plan.lists() ? source.orLastKnown(old::add, threads) : source;
             return read(from, plan, names, choice, plan.accounts(before))
-                    .thenApply(snapshot -> execute(query, plan, typed, session, snapshot))
+                    .thenApply(data -> execute(query, plan, typed, session, data))
                     .thenCompose(rows -> rows)
                     .thenApply(result -> old.isEmpty() ? result : withWarning(result, old));
         } catch (QueryException e) {
@@ -118,9 +119,9 @@ final class QueryEngine {
 
     private static Result withWarning(Result result, Set<Integer> old) {
         String warning =
-                "this is what the node knew last, and may be old: no leader in group "
+                "the result may be stale: no leader in group "
                         + String.join(", ", old.stream().map(String::valueOf).toList())
-                        + "; look whether a majority of the nodes runs";
+                        + "; check that a majority of the nodes is running";
         return new Result(
                 result.columns(),
                 result.rows(),
@@ -128,12 +129,11 @@ final class QueryEngine {
                 List.of(new Notice(SqlState.MAY_BE_OLD, warning)));
     }
 
-    private Execution run(
-            List<@Nullable Object> parameters, SessionInfo session, QueryData snapshot) {
+    private Execution run(List<@Nullable Object> parameters, SessionInfo session, QueryData data) {
         return new Execution(
                 parameters,
                 session,
-                snapshot,
+                data,
                 new Budget(QueryLimits.RUN_MILLIS_MAX, QueryLimits.HELD_BYTES_MAX),
                 now());
     }
@@ -142,10 +142,10 @@ final class QueryEngine {
         return clock.instant().truncatedTo(ChronoUnit.MICROS);
     }
 
-    private record Observed(ClusterReport figures, List<Event> events) {}
+    private record Observed(ClusterReport report, List<Event> events) {}
 
     private CompletableFuture<QueryData> read(
-            CatalogSource source,
+            QuerySource source,
             PlannedQuery plan,
             @Nullable Set<QualifiedName> names,
             SequenceChoice choice,
@@ -165,17 +165,17 @@ final class QueryEngine {
                         ? CompletableFuture.completedFuture(List::of)
                         : source.accounts(accounts);
         CompletableFuture<Observed> observed =
-                plan.readsFigures()
-                        ? source.figures().thenCombine(source.events(), Observed::new)
+                plan.readsReport()
+                        ? source.report().thenCombine(source.events(), Observed::new)
                         : CompletableFuture.completedFuture(
                                 new Observed(ClusterReport.EMPTY, List.of()));
         // The rows are made last, by the thread that runs the query: those that wait hold none.
         return CompletableFuture.allOf(sequences, catalog, numbers, observed)
                 .thenApplyAsync(
                         all ->
-                                snapshot(source, sequences.join().get(), catalog.join())
+                                data(source, sequences.join().get(), catalog.join())
                                         .with(numbers.join().get())
-                                        .with(observed.join().figures, observed.join().events),
+                                        .with(observed.join().report, observed.join().events),
                         threads);
     }
 
@@ -184,9 +184,9 @@ final class QueryEngine {
             PlannedQuery plan,
             List<@Nullable Object> parameters,
             SessionInfo session,
-            QueryData snapshot) {
+            QueryData data) {
         for (QualifiedName name : plan.sequenceTables()) {
-            SequenceRow row = snapshot.sequence(name);
+            SequenceRow row = data.sequence(name);
             if (row == null) {
                 return missing(query, session, name).thenCompose(CompletableFuture::failedFuture);
             } else if (!session.actor().may(Privileges.SELECT, row.info())) {
@@ -194,7 +194,7 @@ final class QueryEngine {
             }
         }
         try {
-            Execution run = run(parameters, session, snapshot);
+            Execution run = run(parameters, session, data);
             return CompletableFuture.completedFuture(
                     new Result(plan.columns(), rows(plan, run), -1, List.of()));
         } catch (QueryException e) {
@@ -315,11 +315,11 @@ final class QueryEngine {
 
     /** Rows with what this node believes beside them. */
     QueryData hints(List<SequenceRow> rows) {
-        return snapshot(source, rows, CatalogState.EMPTY);
+        return data(source, rows, CatalogState.EMPTY);
     }
 
-    private static QueryData snapshot(
-            CatalogSource source, List<SequenceRow> rows, CatalogState catalog) {
+    private static QueryData data(
+            QuerySource source, List<SequenceRow> rows, CatalogState catalog) {
         return new QueryData(
                 rows,
                 catalog,

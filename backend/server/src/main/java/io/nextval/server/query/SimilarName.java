@@ -21,7 +21,7 @@ public final class SimilarName {
         }
         return question
                 + (asked.equals(asked.toLowerCase(Locale.ROOT))
-                        ? " Names without quotes are lower case here."
-                        : " Names in quotes keep their case.");
+                        ? " Unquoted names are folded to lower case."
+                        : " Quoted names are case-sensitive.");
     }
 }

@@ -1,22 +1,22 @@
 /**
- * Queries about what there is: the views of information_schema, pg_catalog and nextval, a sequence
- * as a table of one row, SHOW, DESCRIBE and EXPLAIN. Start at {@link
- * io.nextval.server.query.CatalogQueries}: a parsed statement, its parameters and a {@code
- * SessionInfo} go in, rows of texts or an SQL error come out.
+ * The query engine. It answers queries over the system views (information_schema, pg_catalog and
+ * nextval) and over a sequence as a one-row table, as well as SHOW, DESCRIBE and EXPLAIN. The entry
+ * point is {@link CatalogQueries}: it takes a parsed statement, its parameters and a {@code
+ * SessionInfo}, and returns rows or an SQL error.
  *
- * <p>The way of a query: {@code plan} has Calcite resolve names and types and turn it into
- * relational algebra; {@code operator} makes operators of ours of that; the engine reads what the
- * plan scans, on no thread; then the operators run over those rows. Below them are {@code
- * function}, {@code view}, {@code run}, {@code pattern}, {@code time} and {@code value}, each using
- * only those after it.
+ * <p>{@code plan} uses Calcite to resolve names and types and to produce relational algebra, which
+ * {@code operator} converts to executable operators. The engine then fetches the data that the plan
+ * scans, without blocking a thread, and runs the operators over it. The remaining packages are
+ * {@code function}, {@code view}, {@code run}, {@code pattern}, {@code time} and {@code value};
+ * each depends only on those after it.
  *
- * <p>Any user can send any query, so each has a limit on its time, its rows and its memory ({@code
- * QueryLimits}), nothing is compiled at run time, and what a user may not see must not be in the
- * rows that a view gives, whatever the query asks of them.
+ * <p>Any user can send any query. Every query therefore has limits on time, rows and memory ({@code
+ * QueryLimits}), and no code is generated at run time. A view must omit what the user may not see
+ * before any part of the query evaluates its rows.
  *
- * <p>Calcite's own interpreter would compile every filter to a class, which takes time and memory
- * for each new text. Our operators also have PostgreSQL's rules for errors, numbers and NULL, and
- * regular expressions are ours because the JDK's cannot be stopped.
+ * <p>Calcite's interpreter is not used, because it compiles every filter to a class, which costs
+ * time and memory for each new statement. The operators here also follow PostgreSQL's rules for
+ * errors, numbers and NULL.
  */
 @NullMarked
 package io.nextval.server.query;

@@ -34,7 +34,7 @@ final class CatalogQueriesTest {
     private static final int DIFFERENT_QUERIES = 2_000;
     private static final int LATE_CLASSES_MAX = 50;
 
-    private final ListedCatalog catalog = new ListedCatalog();
+    private final ListedSource catalog = new ListedSource();
     private final CatalogQueries queries = new CatalogQueries(catalog, Clock.systemUTC());
 
     @AfterEach
@@ -146,7 +146,7 @@ final class CatalogQueriesTest {
                         Parser.parse(
                                 "SELECT name, ? AS given FROM nextval.sequences WHERE last_value >"
                                         + " ? AND schema LIKE ? LIMIT ?"),
-                        ListedCatalog.SESSION);
+                        ListedSource.SESSION);
         assertThat(description.columns().toString())
                 .isEqualTo(
                         "[ResultColumn[label=name, typeName=text], ResultColumn[label=given,"
@@ -181,7 +181,7 @@ final class CatalogQueriesTest {
         try (CatalogQueries busy = new CatalogQueries(catalog, Clock.systemUTC(), slow)) {
             assertThatExceptionOfType(SqlException.class)
                     .isThrownBy(
-                            () -> busy.describe(Parser.parse(different(0)), ListedCatalog.SESSION))
+                            () -> busy.describe(Parser.parse(different(0)), ListedSource.SESSION))
                     .satisfies(e -> assertThat(e.sqlState()).isEqualTo("54001"));
             assertThatCode(busy::warmUp).doesNotThrowAnyException();
         }
@@ -246,6 +246,6 @@ final class CatalogQueriesTest {
         assertThat(run("SELECT repeat('x', 900000) FROM information_schema.columns"))
                 .startsWith("ERROR 54000 the result has more than 12");
         assertThat(run("SELECT repeat(name, 1000000) FROM nextval.settings"))
-                .startsWith("ERROR 54000 a text of the query would have");
+                .startsWith("ERROR 54000 a string in the query would have");
     }
 }

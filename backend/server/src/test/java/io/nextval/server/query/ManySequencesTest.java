@@ -54,7 +54,7 @@ final class ManySequencesTest {
 
     @Test
     void giveTheSameAsIfTheyReadAll() throws Exception {
-        StoredCatalog catalog = new StoredCatalog(1_000);
+        StoredSource catalog = new StoredSource(1_000);
         try (CatalogQueries quick = new CatalogQueries(catalog, Clock.systemUTC());
                 CatalogQueries plain =
                         new CatalogQueries(catalog.withoutChoice(), Clock.systemUTC())) {
@@ -78,7 +78,7 @@ final class ManySequencesTest {
     @Test
     @Tag("thorough")
     void aHundredThousandAreListedWithinASecond() throws Exception {
-        StoredCatalog catalog = new StoredCatalog(100_000);
+        StoredSource catalog = new StoredSource(100_000);
         try (CatalogQueries queries = new CatalogQueries(catalog, Clock.systemUTC())) {
             List<String> all = new ArrayList<>(NARROW);
             all.addAll(WIDE.subList(0, 3));
@@ -88,7 +88,7 @@ final class ManySequencesTest {
                 long best = Long.MAX_VALUE;
                 for (int i = 0; i < 5; i++) {
                     long before = processorMillis();
-                    queries.run(Parser.parse(sql), List.of(), ListedCatalog.SESSION)
+                    queries.run(Parser.parse(sql), List.of(), ListedSource.SESSION)
                             .get(60, TimeUnit.SECONDS);
                     best = Math.min(best, processorMillis() - before);
                 }

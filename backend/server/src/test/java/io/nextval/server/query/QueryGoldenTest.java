@@ -27,7 +27,7 @@ import java.util.Objects;
 final class QueryGoldenTest {
     private static final CatalogQueries QUERIES =
             new CatalogQueries(
-                    new ListedCatalog(),
+                    new ListedSource(),
                     Clock.fixed(Instant.parse("2026-01-02T03:04:05.678Z"), ZoneOffset.UTC));
 
     record Example(String sql, List<String> parameters, String expected) {

@@ -31,7 +31,7 @@ final class QueryTranscript {
         }
         try {
             Result result =
-                    queries.run(Parser.parse(sql), values, ListedCatalog.SESSION)
+                    queries.run(Parser.parse(sql), values, ListedSource.SESSION)
                             .get(20, TimeUnit.SECONDS);
             return rows(result);
         } catch (SqlException e) {

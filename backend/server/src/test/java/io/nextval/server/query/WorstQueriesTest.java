@@ -198,12 +198,12 @@ final class WorstQueriesTest {
     void deepQueriesAreDescribedFromAThreadWithASmallStack() throws Exception {
         AtomicReference<@Nullable Object> outcome = new AtomicReference<>();
         Statement deep = Parser.parse("SELECT 1" + " + last_value".repeat(900) + " FROM orders");
-        try (CatalogQueries queries = new CatalogQueries(new ListedCatalog(), Clock.systemUTC())) {
+        try (CatalogQueries queries = new CatalogQueries(new ListedSource(), Clock.systemUTC())) {
             Runnable describe =
                     () -> {
                         try {
                             outcome.set(
-                                    queries.describe(deep, ListedCatalog.SESSION)
+                                    queries.describe(deep, ListedSource.SESSION)
                                             .columns()
                                             .toString());
                         } catch (SqlException e) {
@@ -235,13 +235,13 @@ final class WorstQueriesTest {
                                 throw (RuntimeException) failure;
                             });
             try (CatalogQueries queries =
-                    new CatalogQueries(new ListedCatalog(), Clock.systemUTC(), plans)) {
+                    new CatalogQueries(new ListedSource(), Clock.systemUTC(), plans)) {
                 assertThatExceptionOfType(SqlException.class)
-                        .isThrownBy(() -> queries.describe(query, ListedCatalog.SESSION))
+                        .isThrownBy(() -> queries.describe(query, ListedSource.SESSION))
                         .satisfies(e -> assertThat(e.sqlState()).isEqualTo("XX000"));
                 assertThatThrownBy(
                                 () ->
-                                        queries.run(query, new ArrayList<>(), ListedCatalog.SESSION)
+                                        queries.run(query, new ArrayList<>(), ListedSource.SESSION)
                                                 .get(20, TimeUnit.SECONDS))
                         .isInstanceOf(ExecutionException.class)
                         .cause()

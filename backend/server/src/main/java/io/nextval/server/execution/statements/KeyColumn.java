@@ -83,7 +83,7 @@ record KeyColumn(String label, String type) {
     private Frame row(long number, List<Notice> notices) {
         Object value;
         try {
-            // As in PostgreSQL, bigint has no cast to these two types; the number passes unchanged.
+            // Only numeric types and text are converted; otherwise the number passes unchanged.
             boolean castable = !type.equals("bool") && !type.equals("timestamptz");
             value = castable ? Casts.to(number, type, ZoneOffset.UTC) : Long.valueOf(number);
         } catch (SQLException e) {

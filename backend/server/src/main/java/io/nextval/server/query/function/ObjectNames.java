@@ -7,10 +7,10 @@ import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Texts;
 import io.nextval.server.query.value.Types;
-import io.nextval.server.query.view.CatalogIndex;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.PgRows;
 import io.nextval.server.query.view.PgType;
+import io.nextval.server.query.view.SequenceLookup;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.QualifiedName;
@@ -69,11 +69,11 @@ public final class ObjectNames {
     private static @Nullable String name(String function, long oid, Execution run) {
         return switch (function) {
             case NAMESPACE -> {
-                String schema = PgRows.schemaName(oid, run.snapshot());
+                String schema = PgRows.schemaName(oid, run.data());
                 yield schema == null ? null : Identifier.quoteIfNeeded(schema);
             }
             case ROLE -> {
-                for (UserInfo user : run.snapshot().catalog().users()) {
+                for (UserInfo user : run.data().catalog().users()) {
                     if (user.id() == oid) {
                         yield Identifier.quoteIfNeeded(user.name());
                     }
@@ -89,7 +89,7 @@ public final class ObjectNames {
     }
 
     private static @Nullable String relationName(long oid, Execution run) {
-        SequenceRow sequence = CatalogIndex.of(run).sequence(oid);
+        SequenceRow sequence = SequenceLookup.of(run).sequence(oid);
         if (sequence != null) {
             boolean visible = sequence.schema().equals(run.session().schema());
             return shown(visible ? null : sequence.schema(), sequence.name());
@@ -116,7 +116,7 @@ public final class ObjectNames {
         if (view != null) {
             return new NamedOid(PgRows.oid(view), viewName(view));
         }
-        SequenceRow sequence = CatalogIndex.of(run).sequence(name);
+        SequenceRow sequence = SequenceLookup.of(run).sequence(name);
         if (sequence != null) {
             long oid = sequence.info().id();
             return new NamedOid(oid, String.valueOf(relationName(oid, run)));
@@ -128,7 +128,7 @@ public final class ObjectNames {
 
     private static NamedOid schema(String text, Execution run) {
         String name = PgFunctions.sequence(text, run).name();
-        Long oid = PgRows.schemaOid(name, run.snapshot());
+        Long oid = PgRows.schemaOid(name, run.data());
         if (oid == null) {
             throw new QueryException(
                     SqlState.UNDEFINED_SCHEMA,
@@ -139,7 +139,7 @@ public final class ObjectNames {
 
     private static NamedOid role(String text, Execution run) {
         String name = PgFunctions.sequence(text, run).name();
-        for (UserInfo user : run.snapshot().catalog().users()) {
+        for (UserInfo user : run.data().catalog().users()) {
             if (user.name().equals(name)) {
                 return new NamedOid(user.id(), Identifier.quoteIfNeeded(name));
             }

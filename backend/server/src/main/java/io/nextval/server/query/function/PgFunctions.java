@@ -8,7 +8,6 @@ import io.nextval.server.query.value.NamedOid;
 import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
-import io.nextval.server.query.view.CatalogIndex;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.PgRows;
@@ -16,6 +15,7 @@ import io.nextval.server.query.view.PgSettings;
 import io.nextval.server.query.view.PgType;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
+import io.nextval.server.query.view.SequenceLookup;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
@@ -31,9 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Functions of PostgreSQL that look into the catalog: who may do what, and names for oids. What
- * they look at is read together with what the query scans. Like most functions, they give NULL for
- * a NULL.
+ * PostgreSQL's system information functions: privilege checks and names for OIDs. Their data is
+ * fetched together with the data that the query scans. They return NULL for a NULL argument.
  */
 public final class PgFunctions {
     static final String OF_SEQUENCE = "has_sequence_privilege";
@@ -147,7 +146,7 @@ public final class PgFunctions {
             case "pg_encoding_to_char" -> first instanceof Long id && id == 6 ? "UTF8" : "";
             case "pg_get_userbyid" ->
                     first instanceof Long id
-                            ? run.snapshot().catalog().userName(id, run.session())
+                            ? run.data().catalog().userName(id, run.session())
                             : null;
             case "obj_description" -> description(oid(first), arguments, run);
             case "col_description", "pg_get_serial_sequence" -> null; // sequences have neither
@@ -197,7 +196,7 @@ public final class PgFunctions {
     }
 
     static @Nullable SequenceInfo sequence(long oid, Execution run) {
-        SequenceRow row = CatalogIndex.of(run).sequence(oid);
+        SequenceRow row = SequenceLookup.of(run).sequence(oid);
         return row == null ? null : row.info();
     }
 
@@ -210,12 +209,12 @@ public final class PgFunctions {
 
     private static @Nullable Object lastValue(@Nullable Object sequence, Execution run) {
         NamedOid named = sequence == null ? null : ObjectNames.of(ObjectNames.CLASS, sequence, run);
-        SequenceRow row = named == null ? null : CatalogIndex.of(run).sequence(named.oid());
+        SequenceRow row = named == null ? null : SequenceLookup.of(run).sequence(named.oid());
         return row == null ? null : CatalogRows.lastValue(row, run);
     }
 
     private static @Nullable String parameters(@Nullable Object oid, Execution run) {
-        SequenceRow row = oid instanceof Long id ? CatalogIndex.of(run).sequence(id) : null;
+        SequenceRow row = oid instanceof Long id ? SequenceLookup.of(run).sequence(id) : null;
         if (row == null) {
             return null;
         }

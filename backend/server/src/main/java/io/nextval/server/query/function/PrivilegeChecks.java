@@ -67,7 +67,7 @@ final class PrivilegeChecks {
         if (PUBLIC.equals(user)) {
             return new Asked(Privileges.PUBLIC, false);
         }
-        for (UserInfo known : run.snapshot().catalog().users()) {
+        for (UserInfo known : run.data().catalog().users()) {
             boolean meant = user instanceof Long id ? known.id() == id : known.name().equals(user);
             if (meant) {
                 return new Asked(known.id(), known.superuser());
@@ -106,7 +106,7 @@ final class PrivilegeChecks {
 
     private static SequenceInfo named(String text, Execution run) {
         QualifiedName name = PgFunctions.sequence(text, run);
-        SequenceRow row = run.snapshot().sequence(name);
+        SequenceRow row = run.data().sequence(name);
         if (row != null) {
             return row.info();
         }
@@ -115,7 +115,7 @@ final class PrivilegeChecks {
         String shown = inSession ? name.name() : schema + '.' + name.name();
         boolean known =
                 CatalogView.SYSTEM_SCHEMAS.contains(schema)
-                        || run.snapshot().catalog().schemas().stream()
+                        || run.data().catalog().schemas().stream()
                                 .anyMatch(other -> other.name().equals(schema));
         if (!known) {
             throw unknownSchema(schema);
@@ -137,7 +137,7 @@ final class PrivilegeChecks {
         String name = String.valueOf(object);
         SchemaInfo schema = null;
         boolean exists = CatalogView.SYSTEM_SCHEMAS.contains(name);
-        for (SchemaInfo known : run.snapshot().catalog().schemas()) {
+        for (SchemaInfo known : run.data().catalog().schemas()) {
             boolean meant =
                     object instanceof Long oid
                             ? PgRows.oid(known) == oid

@@ -292,7 +292,7 @@ public final class ScalarFunctions {
     private static Object argument(@Nullable Object[] arguments, int index) {
         Object value = arguments[index];
         if (value == null) {
-            throw new IllegalStateException("a function that takes no NULL was given one");
+            throw new IllegalStateException("NULL was passed to a strict function");
         }
         return value;
     }

@@ -1,12 +1,12 @@
 /**
- * The functions that a query may call: a closed list, {@code Functions}, by which Calcite resolves
- * them. {@code ScalarFunctions} computes those over values, {@code PgFunctions}, {@code
- * ObjectNames} and {@code PrivilegeChecks} those that look into the catalog, {@code RowFunction}
- * those that stand after FROM.
+ * The SQL functions that a query may call. {@code Functions} is the closed list against which
+ * Calcite resolves calls. {@code ScalarFunctions} implements the functions of plain values; {@code
+ * PgFunctions}, {@code ObjectNames} and {@code PrivilegeChecks} those that look up sequences,
+ * schemas and users; and {@code RowFunction} the table functions in FROM.
  *
- * <p>Nearly all give NULL for a NULL. Those that look into the catalog see what was read for the
- * run, so a plan has to scan what they need: {@code PgFunctions.scan} says what that is. A function
- * that can make a long text or many rows needs a limit before it makes them.
+ * <p>Almost all functions return NULL for a NULL argument. Lookups see only the data fetched for
+ * the execution, so the plan must scan what they need, as given by {@code PgFunctions.scan}. A
+ * function that can produce a long string or many rows must check a limit before it produces them.
  */
 @NullMarked
 package io.nextval.server.query.function;

@@ -1,8 +1,8 @@
 package io.nextval.server.query.operator;
 
 import io.nextval.server.query.function.RowFunction;
-import io.nextval.server.query.plan.CatalogSchemas;
 import io.nextval.server.query.plan.FilterPushdown;
+import io.nextval.server.query.plan.QuerySchemas;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.value.QueryException;
@@ -133,8 +133,8 @@ public final class PlanBuilder {
         }
 
         private Operator scan(TableScan scan, List<RexNode> conditions) {
-            CatalogSchemas.RelationTable table =
-                    scan.getTable().unwrap(CatalogSchemas.RelationTable.class);
+            QuerySchemas.RelationTable table =
+                    scan.getTable().unwrap(QuerySchemas.RelationTable.class);
             if (table == null) {
                 throw QueryException.notSupported("a table of this kind");
             }

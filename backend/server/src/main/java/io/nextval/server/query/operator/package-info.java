@@ -1,13 +1,14 @@
 /**
- * From relational algebra to rows. {@code PlanBuilder} makes a tree of operators of a plan and
- * notes what must be read for it; {@code Scalars} does the same for expressions, {@code Subqueries}
- * for queries inside them.
+ * Converts relational algebra to executable operators. {@code PlanBuilder} builds the operator tree
+ * and records which data it needs, {@code Scalars} does the same for expressions, and {@code
+ * Subqueries} for subqueries in expressions.
  *
- * <p>Operators are immutable and shared by all runs of a plan, on several threads at once. What a
- * run needs to remember is in its cursors or in its {@code Execution}, never in an operator.
+ * <p>Operators are immutable and shared by concurrent executions of a plan. The state of an
+ * execution belongs in its cursors or its {@code Execution}, never in an operator.
  *
- * <p>Whoever loops counts its steps in the run's {@code Budget}, and whoever keeps rows tells it
- * so: an operator that forgets this lets one query take the node's time or memory.
+ * <p>Every loop must count its steps in the execution's {@code Budget}, and every operator that
+ * buffers rows must charge their memory to it. Otherwise one query can exhaust the node's CPU or
+ * heap.
  */
 @NullMarked
 package io.nextval.server.query.operator;

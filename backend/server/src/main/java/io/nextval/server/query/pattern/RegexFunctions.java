@@ -52,7 +52,7 @@ public final class RegexFunctions {
             throw new QueryException(
                     SqlState.INVALID_PARAMETER_VALUE,
                     "invalid regular expression option: \"" + Texts.shorten(flags) + '"',
-                    "the options are g, every place, and i, upper and lower case alike");
+                    "the options are g (replace all matches) and i (ignore case)");
         }
         RegularExpression last = expression;
         if (last == null || !(flags + pattern).equals(known)) {

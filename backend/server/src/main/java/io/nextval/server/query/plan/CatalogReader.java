@@ -17,7 +17,7 @@ final class CatalogReader extends CalciteCatalogReader {
 
     CatalogReader(String schema, RelDataTypeFactory factory) {
         super(
-                CatalogSchemas.root(),
+                QuerySchemas.root(),
                 SqlNameMatchers.withCaseSensitive(true),
                 List.of(List.of("pg_catalog"), List.of(schema), List.of()),
                 factory,

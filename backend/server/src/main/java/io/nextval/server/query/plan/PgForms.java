@@ -229,7 +229,7 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                     });
             return tree;
         } catch (SqlException e) {
-            throw new IllegalStateException("the parser does not take " + query, e);
+            throw new IllegalStateException("the parser rejects " + query, e);
         }
     }
 

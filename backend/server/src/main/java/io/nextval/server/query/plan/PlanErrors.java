@@ -313,7 +313,7 @@ final class PlanErrors {
         return new QueryException(
                 SqlState.FEATURE_NOT_SUPPORTED,
                 "a query of this form is not supported",
-                "docs/sql.md lists what queries over the catalog may use",
+                "docs/sql.md lists the supported query features",
                 line,
                 column);
     }

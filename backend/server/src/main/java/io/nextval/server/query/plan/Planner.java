@@ -82,7 +82,8 @@ public final class Planner {
         SqlToRelConverter converter =
                 new SqlToRelConverter(
                         (type, sql, schemaPath, viewPath) -> {
-                            throw new IllegalStateException("no views that are text");
+                            throw new IllegalStateException(
+                                    "views defined in SQL are not supported");
                         },
                         validator,
                         catalog,

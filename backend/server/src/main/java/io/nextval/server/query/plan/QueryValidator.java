@@ -209,7 +209,8 @@ final class QueryValidator extends SqlValidatorImpl {
             throw new QueryException(
                     SqlState.TOO_COMPLEX,
                     "ordering " + columns + " columns by " + order.size() + " items is too complex",
-                    "the two numbers multiplied may be at most " + QueryLimits.SORTED_COLUMNS_MAX,
+                    "the product of the two counts must not exceed "
+                            + QueryLimits.SORTED_COLUMNS_MAX,
                     order.getParserPosition().getLineNum(),
                     order.getParserPosition().getColumnNum());
         }

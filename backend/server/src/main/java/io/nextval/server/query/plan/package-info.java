@@ -1,14 +1,15 @@
 /**
- * From the tree of a query to relational algebra. {@code Planner} takes what the parser made and
- * gives a {@code LogicalPlan}, or an error in PostgreSQL's words with its place.
+ * Converts the syntax tree of a query to relational algebra. {@code Planner} returns a {@code
+ * LogicalPlan}, or throws an error with PostgreSQL's wording and the position in the statement.
  *
- * <p>What only PostgreSQL has is first written as what Calcite understands ({@code PgForms}, {@code
- * LabelRewriter}); then Calcite validates with our types, functions and views. It takes every name
- * that is no view for a sequence: whether there is one is known only when the rows are read.
+ * <p>{@code PgForms} and {@code LabelRewriter} first rewrite PostgreSQL-specific syntax into forms
+ * that Calcite understands. Calcite then validates the query against Nextval's types, functions and
+ * views. Every relation that is not a view is assumed to be a sequence; its existence is checked
+ * only when the data is fetched.
  *
- * <p>Calcite cannot be told to stop, and some queries would keep it busy for minutes. So whatever
- * it calls of ours looks at the {@code PlanDeadline}; a new hook must do so too. Calcite's own
- * messages never reach a user as they are: {@code PlanErrors} has a row for each.
+ * <p>Calcite cannot be interrupted, and some queries would occupy it for minutes. Every callback
+ * from Calcite must therefore check the {@code PlanDeadline}. Calcite's error messages never reach
+ * a user unchanged: {@code PlanErrors} maps each of them.
  */
 @NullMarked
 package io.nextval.server.query.plan;

@@ -35,7 +35,7 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
     }
 
     /**
-     * True if the user may see a sequence's figures: its position, rate and memory. This must never
+     * True if the user may see a sequence's metrics: its position, rate and memory. This must never
      * guard keys or accounts, which members of pg_monitor may not read.
      */
     public boolean mayMonitor(SequenceInfo sequence) {

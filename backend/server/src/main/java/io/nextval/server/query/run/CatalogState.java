@@ -6,7 +6,7 @@ import io.nextval.server.state.view.UserInfo;
 import java.util.List;
 
 /**
- * What the catalog group knows, at one place of its log.
+ * The state of the catalog group (Raft group 0) at one log index.
  *
  * @param schemas the users' schemas, by name
  * @param users the users, by name

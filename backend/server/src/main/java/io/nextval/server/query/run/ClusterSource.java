@@ -37,8 +37,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The catalog of the cluster that this node is part of. */
-public final class ClusterSource implements CatalogSource {
+/** Fetches query data from the Raft groups and nodes of this node's cluster. */
+public final class ClusterSource implements QuerySource {
     private static final Comparator<SequenceRow> BY_NAME =
             Comparator.comparing(SequenceRow::schema).thenComparing(SequenceRow::name);
 
@@ -69,7 +69,7 @@ public final class ClusterSource implements CatalogSource {
     }
 
     @Override
-    public CatalogSource orLastKnown(IntConsumer told, Executor threads) {
+    public QuerySource orLastKnown(IntConsumer told, Executor threads) {
         return new ClusterSource(view, clusterStatus, new LastKnown(told, threads));
     }
 
@@ -207,7 +207,7 @@ public final class ClusterSource implements CatalogSource {
     }
 
     @Override
-    public CompletableFuture<ClusterReport> figures() {
+    public CompletableFuture<ClusterReport> report() {
         return clusterStatus.look();
     }
 

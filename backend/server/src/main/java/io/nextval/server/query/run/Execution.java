@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public final class Execution {
     private final List<@Nullable Object> parameters;
     private final SessionInfo session;
-    private final QueryData snapshot;
+    private final QueryData data;
     private final Budget budget;
     private final SessionClock clock;
     private final Map<CorrelationId, @Nullable Object[]> outerRows = new HashMap<>();
@@ -26,12 +26,12 @@ public final class Execution {
     public Execution(
             List<@Nullable Object> parameters,
             SessionInfo session,
-            QueryData snapshot,
+            QueryData data,
             Budget budget,
             Instant now) {
         this.parameters = parameters;
         this.session = session;
-        this.snapshot = snapshot;
+        this.data = data;
         this.budget = budget;
         this.clock = new SessionClock(session.zone(), now);
     }
@@ -48,8 +48,8 @@ public final class Execution {
         return session;
     }
 
-    public QueryData snapshot() {
-        return snapshot;
+    public QueryData data() {
+        return data;
     }
 
     public Budget budget() {

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What was read for one run: every view of a query sees the same.
+ * The data fetched for one execution of a query, shared by all of its views. {@code QueryEngine}
+ * creates it, and operators read it. Immutable.
  *
- * @param sequences by schema and name; those that the query asked for, or all
- * @param catalog schemas and users; empty if the query does not need them
- * @param figures how the nodes are; empty if the query does not need that
- * @param events what happened lately, the newest first; likewise
- * @param accounts the sequences that keep them; likewise
+ * @param sequences the requested sequences, or all, sorted by schema and name
+ * @param catalog schemas and users; empty unless the query needs them
+ * @param report the status of the nodes; empty unless the query needs it
+ * @param events recent events, newest first; empty unless the query needs them
+ * @param accounts the sequences WITH ACCOUNTS; empty unless the query needs them
  */
 public record QueryData(
         List<SequenceRow> sequences,
@@ -26,12 +27,12 @@ public record QueryData(
         List<NodeRow> nodes,
         List<GroupInfo> groups,
         List<SlotRun> slots,
-        List<CatalogSource.SettingRow> settings,
-        ClusterReport figures,
+        List<QuerySource.SettingRow> settings,
+        ClusterReport report,
         List<Event> events,
         List<SequenceAccounts> accounts) {
 
-    /** What is known before anything was read. */
+    /** The data of a query that fetches nothing. */
     public static final QueryData EMPTY =
             new QueryData(
                     List.of(),
@@ -44,16 +45,16 @@ public record QueryData(
                     List.of(),
                     List.of());
 
-    /** The same with how the nodes are, and what they saw. */
-    public QueryData with(ClusterReport report, List<Event> happened) {
+    /** Returns a copy with the cluster status and events. */
+    public QueryData with(ClusterReport report, List<Event> events) {
         return new QueryData(
-                sequences, catalog, nodes, groups, slots, settings, report, happened, accounts);
+                sequences, catalog, nodes, groups, slots, settings, report, events, accounts);
     }
 
-    /** The same with what sequences know of their numbers. */
-    public QueryData with(List<SequenceAccounts> known) {
+    /** Returns a copy with the accounts. */
+    public QueryData with(List<SequenceAccounts> accounts) {
         return new QueryData(
-                sequences, catalog, nodes, groups, slots, settings, figures, events, known);
+                sequences, catalog, nodes, groups, slots, settings, report, events, accounts);
     }
 
     public @Nullable SequenceRow sequence(QualifiedName name) {
@@ -65,7 +66,7 @@ public record QueryData(
         return null;
     }
 
-    /** The node that leads a group, empty if it is not known. */
+    /** Returns the node id of a group's leader, or an empty string if it is unknown. */
     public String leader(int group) {
         for (GroupInfo info : groups) {
             if (info.group() == group) {

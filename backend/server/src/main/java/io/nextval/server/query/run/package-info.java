@@ -1,12 +1,12 @@
 /**
- * What one run of a query has: who asks ({@code SessionInfo}, {@code Actor}), the rows that were
- * read for it ({@code QueryData}), and the {@code Execution} that hands both to the operators,
- * whose interface is here too.
+ * The context of one query execution: the session and user ({@code SessionInfo}, {@code Actor}),
+ * the data fetched for the query ({@code QueryData}), and the {@code Execution} that passes both to
+ * each {@code Operator}.
  *
- * <p>{@code CatalogSource} says where the rows come from; {@code ClusterSource} asks the groups of
- * the cluster. Reading waits for other nodes, so it gives futures and blocks nobody. Every view of
- * a query sees the same snapshot, but two sequences in it may be of different groups, and so of
- * different moments.
+ * <p>{@code QuerySource} supplies the data, and {@code ClusterSource} implements it by reading from
+ * the Raft groups. Reads wait for other nodes, so they return futures and never block. All views in
+ * a query see the same data, but groups are read independently: sequences in different groups may
+ * reflect different points in time.
  */
 @NullMarked
 package io.nextval.server.query.run;

@@ -1,11 +1,11 @@
 /**
- * Dates, timestamps and intervals by PostgreSQL's rules. {@code TimeRoutines} lists the operators
- * and functions, {@code TimeCasts} converts between types, and both take the session's time zone
- * and the present from a {@code SessionClock}.
+ * Dates, timestamps and intervals, by PostgreSQL's rules. {@code TimeRoutines} lists the operators
+ * and functions, and {@code TimeCasts} converts between types. Both get the session's time zone and
+ * the current time from a {@code SessionClock}.
  *
  * <p>A {@code date} is a LocalDate, a {@code timestamp} a LocalDateTime, a {@code timestamptz} an
- * Instant and an {@code interval} an IntervalValue. All have whole microseconds, and years from 1
- * to 9999. Every class is immutable or used by one thread.
+ * Instant and an {@code interval} an IntervalValue. The resolution is one microsecond, and years
+ * range from 1 to 9999. Every class is immutable or confined to one thread.
  */
 @NullMarked
 package io.nextval.server.query.time;

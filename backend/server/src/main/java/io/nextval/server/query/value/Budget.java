@@ -46,7 +46,7 @@ public final class Budget {
                 throw new QueryException(
                         SqlState.QUERY_CANCELED,
                         "canceling statement due to statement timeout",
-                        "queries over the catalog may run for "
+                        "queries over system views may run for "
                                 + QueryLimits.RUN_MILLIS_MAX / 1000
                                 + " seconds; read fewer rows");
             }
@@ -71,7 +71,7 @@ public final class Budget {
                     SqlState.PROGRAM_LIMIT,
                     "the query needs more memory than the "
                             + (heldBytesMax >> 20)
-                            + " MB that one may use",
+                            + " MB allowed per query",
                     "read fewer rows, or join on equal columns");
         }
     }

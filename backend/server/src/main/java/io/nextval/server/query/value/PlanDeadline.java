@@ -33,7 +33,8 @@ public final class PlanDeadline {
         }
         if (Thread.currentThread().isInterrupted()) {
             throw new QueryException(
-                    SqlState.QUERY_CANCELED, "canceling statement because the node closes");
+                    SqlState.QUERY_CANCELED,
+                    "canceling statement because the node is shutting down");
         }
     }
 }

@@ -49,7 +49,7 @@ public final class QueryException extends RuntimeException {
         this.missing = missing;
     }
 
-    /** What PostgreSQL has and this catalog has not. */
+    /** Returns the error for a PostgreSQL feature that the query engine lacks. */
     public static QueryException notSupported(String what) {
         return new QueryException(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported");
     }

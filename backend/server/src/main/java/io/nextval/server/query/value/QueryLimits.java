@@ -3,7 +3,9 @@ package io.nextval.server.query.value;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.ServerLimits;
 
-/** Every limit on a query over the catalog; those that clients can come to are rows there too. */
+/**
+ * The limits of the query engine. Those that clients can reach are defined in {@link ServerLimits}.
+ */
 public final class QueryLimits {
     /** Most rows of a result; more is 54000. */
     public static final int ROWS_MAX = ServerLimits.RESULT_ROWS.asInt();

@@ -203,7 +203,7 @@ public final class Texts {
         if (chars > QueryLimits.TEXT_CHARS_MAX) {
             throw new QueryException(
                     SqlState.PROGRAM_LIMIT,
-                    "a text of the query would have "
+                    "a string in the query would have "
                             + chars
                             + " characters; the limit is "
                             + QueryLimits.TEXT_CHARS_MAX);

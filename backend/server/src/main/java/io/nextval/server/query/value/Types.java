@@ -15,7 +15,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** The types of the catalog: ours by PostgreSQL's short names, Calcite's, and between the two. */
+/** Maps between PostgreSQL's short type names, which the engine uses, and Calcite's types. */
 public final class Types {
     /** Precision of a numeric without a given one: every digit is kept. */
     static final int UNCONSTRAINED = 1_000;

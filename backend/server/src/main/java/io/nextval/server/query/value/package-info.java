@@ -1,15 +1,15 @@
 /**
- * Values and their types, by PostgreSQL's rules: comparing, casting, computing, and writing them as
- * texts. A value is null, a Long, BigDecimal, Double, String, Boolean, Instant or {@code NamedOid};
- * an array is a text.
+ * SQL values and types: comparison, casts, arithmetic and formatting, by PostgreSQL's rules. A
+ * value is null, a Long, BigDecimal, Double, String, Boolean, Instant or {@code NamedOid}. Arrays
+ * are represented as strings.
  *
- * <p>What can go wrong is a {@code QueryException} with its SQLSTATE, which the engine turns into
- * the user's error. The limits of a query are here too, since texts are where they are met first:
- * {@code QueryLimits} lists them, {@code Budget} counts for one run, {@code PlanDeadline} ends the
- * planning.
+ * <p>Errors are thrown as {@code QueryException} with a SQLSTATE, and the engine returns them to
+ * the user. The resource limits are also here, because string operations already need them: {@code
+ * QueryLimits} lists them, {@code Budget} enforces them for one execution, and {@code PlanDeadline}
+ * bounds the planning time.
  *
- * <p>Nothing overflows silently, and texts are measured in characters, not in UTF-16 units: use
- * {@code Arithmetic} and {@code Texts} instead of Java's own.
+ * <p>Use {@code Arithmetic} and {@code Texts} instead of Java's operators and String methods: they
+ * detect overflow, and they count characters, not UTF-16 units.
  */
 @NullMarked
 package io.nextval.server.query.value;

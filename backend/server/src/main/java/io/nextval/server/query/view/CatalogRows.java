@@ -5,10 +5,10 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.Setting;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.query.run.CatalogSource;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.NodeRow;
 import io.nextval.server.query.run.QueryData;
+import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.query.value.Types;
@@ -54,9 +54,9 @@ public final class CatalogRows {
      */
     public static Iterator<@Nullable Object[]> of(
             Relation relation, Execution run, IntPredicate used) {
-        QueryData snapshot = run.snapshot();
+        QueryData data = run.data();
         if (relation instanceof Relation.SequenceTable table) {
-            SequenceRow sequence = snapshot.sequence(table.name());
+            SequenceRow sequence = data.sequence(table.name());
             return sequence == null
                     ? List.<@Nullable Object[]>of().iterator()
                     : Stream.<@Nullable Object[]>of(
@@ -67,49 +67,47 @@ public final class CatalogRows {
         String database = session.database();
         CatalogView view = ((Relation.View) relation).view();
         return switch (view) {
-            case SCHEMATA -> schemata(snapshot, session).iterator();
+            case SCHEMATA -> schemata(data, session).iterator();
             case SEQUENCES -> accessible(run).map(s -> standard(s, database)).iterator();
             case TABLES -> tables(run).iterator();
             case COLUMNS -> columns(run).iterator();
-            case USAGE_PRIVILEGES -> UserRows.usages(snapshot, session).iterator();
-            case PG_ROLES -> UserRows.roles(snapshot).iterator();
-            case PG_AUTH_MEMBERS -> UserRows.members(snapshot).iterator();
-            case PG_USER -> UserRows.users(snapshot).iterator();
-            case GRANTS -> UserRows.grants(snapshot, session).iterator();
-            case PG_SEQUENCES -> snapshot.sequences().stream().map(s -> pg(s, run)).iterator();
+            case USAGE_PRIVILEGES -> UserRows.usages(data, session).iterator();
+            case PG_ROLES -> UserRows.roles(data).iterator();
+            case PG_AUTH_MEMBERS -> UserRows.members(data).iterator();
+            case PG_USER -> UserRows.users(data).iterator();
+            case GRANTS -> UserRows.grants(data, session).iterator();
+            case PG_SEQUENCES -> data.sequences().stream().map(s -> pg(s, run)).iterator();
             case NEXTVAL_SEQUENCES -> {
                 int[] columns = IntStream.range(0, view.columns().size()).filter(used).toArray();
                 int width = view.columns().size();
-                yield snapshot.sequences().stream()
+                yield data.sequences().stream()
                         .map(s -> SequenceColumns.row(s, run, columns, width))
                         .iterator();
             }
             case SEQUENCE_USAGE ->
-                    snapshot.sequences().stream()
-                            .map(s -> UsageRows.of(s, mayRead(s, run)))
-                            .iterator();
-            case NODES -> snapshot.nodes().stream().map(n -> node(n, snapshot)).iterator();
-            case GROUPS -> snapshot.groups().stream().map(g -> group(g, snapshot)).iterator();
-            case SETTINGS -> snapshot.settings().stream().map(s -> setting(s, session)).iterator();
-            case EVENTS -> snapshot.events().stream().map(StatusRows::event).iterator();
+                    data.sequences().stream().map(s -> UsageRows.of(s, mayRead(s, run))).iterator();
+            case NODES -> data.nodes().stream().map(n -> node(n, data)).iterator();
+            case GROUPS -> data.groups().stream().map(g -> group(g, data)).iterator();
+            case SETTINGS -> data.settings().stream().map(s -> setting(s, session)).iterator();
+            case EVENTS -> data.events().stream().map(StatusRows::event).iterator();
             case ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->
-                    StatusRows.of(view, snapshot.figures(), run.session().actor()).iterator();
+                    StatusRows.of(view, data.report(), run.session().actor()).iterator();
             case DUMP_CATALOG, DUMP_SEQUENCES -> DumpRows.of(view, run).iterator();
             default -> PgRows.of(view, run).iterator();
         };
     }
 
-    private static Stream<@Nullable Object[]> schemata(QueryData snapshot, SessionInfo session) {
+    private static Stream<@Nullable Object[]> schemata(QueryData data, SessionInfo session) {
         Map<String, Long> owners = new TreeMap<>();
         CatalogView.SYSTEM_SCHEMAS.forEach(schema -> owners.put(schema, Actor.NOBODY));
-        snapshot.catalog().schemas().forEach(s -> owners.put(s.name(), s.owner()));
+        data.catalog().schemas().forEach(s -> owners.put(s.name(), s.owner()));
         return owners.entrySet().stream()
-                .map(schema -> schema(schema.getKey(), schema.getValue(), snapshot, session));
+                .map(schema -> schema(schema.getKey(), schema.getValue(), data, session));
     }
 
     private static @Nullable Object[] schema(
-            String schema, long owner, QueryData snapshot, SessionInfo session) {
-        String user = snapshot.catalog().userName(owner, session);
+            String schema, long owner, QueryData data, SessionInfo session) {
+        String user = data.catalog().userName(owner, session);
         return row(session.database(), schema, user, null, null, null, null);
     }
 
@@ -118,7 +116,7 @@ public final class CatalogRows {
      */
     private static Stream<SequenceRow> accessible(Execution run) {
         Actor actor = run.session().actor();
-        return run.snapshot().sequences().stream()
+        return run.data().sequences().stream()
                 .filter(s -> actor.owns(s.info().owner()) || actor.may(ANY, s.info()));
     }
 
@@ -153,7 +151,7 @@ public final class CatalogRows {
         return row(
                 s.schema(),
                 s.name(),
-                run.snapshot().catalog().userName(s.info().owner(), run.session()),
+                run.data().catalog().userName(s.info().owner(), run.session()),
                 d.dataType().sqlName(),
                 d.start(),
                 d.minValue(),
@@ -169,11 +167,10 @@ public final class CatalogRows {
         return definition.cache() > 1 && !definition.ordered() ? "cached" : "strict";
     }
 
-    private static @Nullable Object[] node(NodeRow row, QueryData snapshot) {
+    private static @Nullable Object[] node(NodeRow row, QueryData data) {
         NodeRecord node = row.known().record();
-        long led =
-                snapshot.groups().stream().filter(g -> g.leaderNodeId().equals(node.id())).count();
-        boolean votes = snapshot.groups().stream().anyMatch(g -> g.members().contains(node.id()));
+        long led = data.groups().stream().filter(g -> g.leaderNodeId().equals(node.id())).count();
+        boolean votes = data.groups().stream().anyMatch(g -> g.members().contains(node.id()));
         return row(
                 node.id(),
                 new HostPort(node.clientHost(), node.clientPort()).toString(),
@@ -186,9 +183,9 @@ public final class CatalogRows {
                 row.known().leaving());
     }
 
-    private static @Nullable Object[] group(GroupInfo group, QueryData snapshot) {
+    private static @Nullable Object[] group(GroupInfo group, QueryData data) {
         long slots = 0;
-        for (SlotRun run : snapshot.slots()) {
+        for (SlotRun run : data.slots()) {
             slots += run.group() == group.group() ? run.lastSlot() - run.firstSlot() + 1 : 0;
         }
         return row(
@@ -200,7 +197,7 @@ public final class CatalogRows {
     }
 
     /** What a node keeps where, and who may do everything, is for superusers, as in PostgreSQL. */
-    private static @Nullable Object[] setting(CatalogSource.SettingRow s, SessionInfo session) {
+    private static @Nullable Object[] setting(QuerySource.SettingRow s, SessionInfo session) {
         boolean shown = session.actor().unlimited() || !OF_SUPERUSERS.contains(s.name());
         return row(s.name(), shown ? s.value() : null, s.defaultValue(), s.description());
     }
@@ -238,13 +235,13 @@ public final class CatalogRows {
     }
 
     private static Stream<@Nullable Object[]> columns(
-            String database, String schema, String table, List<CatalogColumn> columns) {
+            String database, String schema, String table, List<ViewColumn> columns) {
         return IntStream.range(0, columns.size())
                 .mapToObj(i -> column(database, schema, table, columns.get(i), i + 1L));
     }
 
     private static @Nullable Object[] column(
-            String database, String schema, String table, CatalogColumn column, long ordinal) {
+            String database, String schema, String table, ViewColumn column, long ordinal) {
         String type = column.typeName();
         Long precision =
                 switch (type) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The views of the catalog, one row each: where they are, their columns, what fills them. */
+/** The system views, each with its schema, its columns and the data that it needs. */
 public enum CatalogView {
     SCHEMATA(
             "information_schema",
@@ -180,7 +180,7 @@ public enum CatalogView {
     }
 
     /** Columns of a sequence that is read as a table. */
-    static final List<CatalogColumn> SEQUENCE_COLUMNS =
+    static final List<ViewColumn> SEQUENCE_COLUMNS =
             parse("last_value int8, log_cnt int8, is_called bool");
 
     public static final List<String> SYSTEM_SCHEMAS =
@@ -190,7 +190,7 @@ public enum CatalogView {
     private final Fill fill;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.copyOf makes it
-    private final List<CatalogColumn> columns;
+    private final List<ViewColumn> columns;
 
     CatalogView(String schema, Fill fill, String columns) {
         this.schema = schema;
@@ -211,7 +211,7 @@ public enum CatalogView {
         return fill;
     }
 
-    public List<CatalogColumn> columns() {
+    public List<ViewColumn> columns() {
         return columns;
     }
 
@@ -268,13 +268,12 @@ public enum CatalogView {
         return names;
     }
 
-    private static List<CatalogColumn> parse(String text) {
-        List<CatalogColumn> columns = new ArrayList<>();
+    private static List<ViewColumn> parse(String text) {
+        List<ViewColumn> columns = new ArrayList<>();
         for (String column : text.split(",", -1)) {
             String trimmed = column.trim();
             int space = trimmed.indexOf(' ');
-            columns.add(
-                    new CatalogColumn(trimmed.substring(0, space), trimmed.substring(space + 1)));
+            columns.add(new ViewColumn(trimmed.substring(0, space), trimmed.substring(space + 1)));
         }
         return List.copyOf(columns);
     }

@@ -66,12 +66,12 @@ public final class DumpRows {
             throw new QueryException(
                     SqlState.INSUFFICIENT_PRIVILEGE,
                     "permission denied for view " + view.viewName(),
-                    "only superusers may read what a dump has");
+                    "only superusers may read the dump views");
         }
-        CatalogState catalog = run.snapshot().catalog();
+        CatalogState catalog = run.data().catalog();
         DumpRows rows = new DumpRows(catalog);
         return view == CatalogView.DUMP_SEQUENCES
-                ? run.snapshot().sequences().stream().map(rows::sequence)
+                ? run.data().sequences().stream().map(rows::sequence)
                 : Stream.concat(
                         catalog.users().stream().map(DumpRows::user),
                         catalog.schemas().stream().map(rows::schema));

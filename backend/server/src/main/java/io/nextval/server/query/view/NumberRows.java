@@ -40,7 +40,7 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
         this.choice = choice;
         Actor actor = run.session().actor();
         List<SequenceAccounts> readable =
-                run.snapshot().accounts().stream()
+                run.data().accounts().stream()
                         .filter(s -> actor.may(READING, s.sequence()))
                         .filter(s -> choice.sequences().test(s.sequence().fullName()))
                         .toList();
@@ -103,6 +103,6 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
         return id == Actor.NOBODY
                 ? null
                 : users.computeIfAbsent(
-                        id, user -> run.snapshot().catalog().userName(user, run.session()));
+                        id, user -> run.data().catalog().userName(user, run.session()));
     }
 }

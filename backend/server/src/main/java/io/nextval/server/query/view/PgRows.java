@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The rows of PostgreSQL's own tables. Each sequence is a row of {@code pg_class}, its oid the id
- * of the sequence; the views of the catalog have the small oids below all of these. There are no
- * tables, and so no columns, keys and indexes of any.
+ * Produces the rows of PostgreSQL's system tables. Each sequence is a row of {@code pg_class} whose
+ * OID is the sequence's id; the system views have small OIDs below all of these. There are no user
+ * tables, and so no columns, keys or indexes of any.
  */
 public final class PgRows {
     static final long PUBLIC_OID = 2200;
@@ -50,16 +50,16 @@ public final class PgRows {
 
     /** The rows of a table of PostgreSQL's; none of one for what there is not here. */
     static Stream<@Nullable Object[]> of(CatalogView view, Execution run) {
-        QueryData snapshot = run.snapshot();
+        QueryData data = run.data();
         return switch (view) {
-            case PG_NAMESPACE -> namespaces(snapshot, run.session());
-            case PG_CLASS -> Stream.concat(views(), sequences(snapshot, run.session()));
-            case PG_SEQUENCE -> snapshot.sequences().stream().map(PgRows::sequence);
-            case PG_ATTRIBUTE -> attributes(snapshot);
+            case PG_NAMESPACE -> namespaces(data, run.session());
+            case PG_CLASS -> Stream.concat(views(), sequences(data, run.session()));
+            case PG_SEQUENCE -> data.sequences().stream().map(PgRows::sequence);
+            case PG_ATTRIBUTE -> attributes(data);
             case PG_TYPE -> Stream.of(PgType.values()).map(PgRows::type);
             case PG_DATABASE -> Stream.<@Nullable Object[]>of(database(run.session()));
             case PG_DESCRIPTION ->
-                    snapshot.sequences().stream()
+                    data.sequences().stream()
                             .filter(s -> s.info().comment() != null)
                             .map(
                                     s ->
@@ -74,13 +74,13 @@ public final class PgRows {
         };
     }
 
-    private static Stream<@Nullable Object[]> namespaces(QueryData snapshot, SessionInfo session) {
+    private static Stream<@Nullable Object[]> namespaces(QueryData data, SessionInfo session) {
         Stream<@Nullable Object[]> system =
                 SYSTEM_OIDS.entrySet().stream()
                         .sorted(Map.Entry.comparingByValue())
                         .map(s -> row(s.getValue(), s.getKey(), Actor.NOBODY, null));
         Stream<@Nullable Object[]> users =
-                snapshot.catalog().schemas().stream()
+                data.catalog().schemas().stream()
                         .map(
                                 s ->
                                         row(
@@ -92,7 +92,7 @@ public final class PgRows {
                                                         s.grants(),
                                                         Privileges.ON_SCHEMA,
                                                         id ->
-                                                                snapshot.catalog()
+                                                                data.catalog()
                                                                         .userName(id, session))));
         return Stream.concat(system, users);
     }
@@ -102,11 +102,11 @@ public final class PgRows {
     }
 
     /** Returns the oid of a schema, null if there is none of this name. */
-    public static @Nullable Long schemaOid(String name, QueryData snapshot) {
+    public static @Nullable Long schemaOid(String name, QueryData data) {
         Long system = SYSTEM_OIDS.get(name);
         return system != null
                 ? system
-                : snapshot.catalog().schemas().stream()
+                : data.catalog().schemas().stream()
                         .filter(schema -> schema.name().equals(name))
                         .map(PgRows::oid)
                         .findFirst()
@@ -114,13 +114,13 @@ public final class PgRows {
     }
 
     /** Returns the name of the schema with an oid, null if there is none. */
-    public static @Nullable String schemaName(long oid, QueryData snapshot) {
+    public static @Nullable String schemaName(long oid, QueryData data) {
         Stream<String> system =
                 SYSTEM_OIDS.entrySet().stream()
                         .filter(schema -> schema.getValue() == oid)
                         .map(Map.Entry::getKey);
         Stream<String> users =
-                snapshot.catalog().schemas().stream()
+                data.catalog().schemas().stream()
                         .filter(schema -> oid(schema) == oid)
                         .map(SchemaInfo::name);
         return Stream.concat(system, users).findFirst().orElse(null);
@@ -148,11 +148,11 @@ public final class PgRows {
         return oid >= 1 && oid <= VIEWS.size() ? VIEWS.get((int) (oid - 1)) : null;
     }
 
-    private static Stream<@Nullable Object[]> sequences(QueryData snapshot, SessionInfo session) {
+    private static Stream<@Nullable Object[]> sequences(QueryData data, SessionInfo session) {
         Map<String, Long> schemas =
-                snapshot.catalog().schemas().stream()
+                data.catalog().schemas().stream()
                         .collect(Collectors.toMap(SchemaInfo::name, PgRows::oid));
-        return snapshot.sequences().stream()
+        return data.sequences().stream()
                 .map(
                         s -> {
                             SequenceInfo info = s.info();
@@ -167,7 +167,7 @@ public final class PgRows {
                                             info.owner(),
                                             info.grants(),
                                             Privileges.ON_SEQUENCE,
-                                            id -> snapshot.catalog().userName(id, session)));
+                                            id -> data.catalog().userName(id, session)));
                         });
     }
 
@@ -264,20 +264,19 @@ public final class PgRows {
         };
     }
 
-    private static Stream<@Nullable Object[]> attributes(QueryData snapshot) {
+    private static Stream<@Nullable Object[]> attributes(QueryData data) {
         Stream<@Nullable Object[]> ofViews =
                 Stream.of(CatalogView.values())
                         .flatMap(view -> attributes(oid(view), view.columns()));
         Stream<@Nullable Object[]> ofSequences =
-                snapshot.sequences().stream()
+                data.sequences().stream()
                         .flatMap(s -> attributes(s.info().id(), CatalogView.SEQUENCE_COLUMNS));
         return Stream.concat(ofViews, ofSequences);
     }
 
-    private static Stream<@Nullable Object[]> attributes(
-            long relation, List<CatalogColumn> columns) {
+    private static Stream<@Nullable Object[]> attributes(long relation, List<ViewColumn> columns) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (CatalogColumn column : columns) {
+        for (ViewColumn column : columns) {
             PgType type = PgType.of(column.typeName());
             rows.add(
                     row(

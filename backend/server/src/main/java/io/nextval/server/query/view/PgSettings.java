@@ -22,13 +22,21 @@ public final class PgSettings {
 
     private static final List<Fixed> FIXED =
             List.of(
-                    new Fixed("integer_datetimes", "on", "bool", "Times are whole numbers."),
-                    new Fixed("max_identifier_length", "63", "integer", "Bytes of a name."),
+                    new Fixed(
+                            "integer_datetimes",
+                            "on",
+                            "bool",
+                            "Whether date and time values are stored as integers."),
+                    new Fixed(
+                            "max_identifier_length",
+                            "63",
+                            "integer",
+                            "Maximum length of an identifier, in bytes."),
                     new Fixed(
                             "password_encryption",
                             "scram-sha-256",
                             "enum",
-                            "Of a password, only a verifier of SCRAM-SHA-256 is kept."),
+                            "Passwords are stored only as SCRAM-SHA-256 verifiers."),
                     new Fixed("server_encoding", "UTF8", "string", "Encoding of names."),
                     new Fixed(
                             "server_version",
@@ -76,7 +84,7 @@ public final class PgSettings {
         throw new QueryException(
                 SqlState.UNDEFINED_OBJECT,
                 "unrecognized configuration parameter \"" + Texts.shorten(name) + '"',
-                "SHOW tells the variables of the session");
+                "use SHOW to read session variables");
     }
 
     private static @Nullable Object[] row(Fixed s) {

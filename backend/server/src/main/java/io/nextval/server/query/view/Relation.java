@@ -4,15 +4,15 @@ import io.nextval.sql.QualifiedName;
 
 import java.util.List;
 
-/** What a query may read from: a view of the catalog, or a sequence. */
+/** A relation that a query can read: a system view or a sequence. */
 public sealed interface Relation {
 
-    List<CatalogColumn> columns();
+    List<ViewColumn> columns();
 
-    /** A view of the catalog. */
+    /** A system view. */
     record View(CatalogView view) implements Relation {
         @Override
-        public List<CatalogColumn> columns() {
+        public List<ViewColumn> columns() {
             return view.columns();
         }
     }
@@ -24,7 +24,7 @@ public sealed interface Relation {
      */
     record SequenceTable(QualifiedName name) implements Relation {
         @Override
-        public List<CatalogColumn> columns() {
+        public List<ViewColumn> columns() {
             return CatalogView.SEQUENCE_COLUMNS;
         }
     }

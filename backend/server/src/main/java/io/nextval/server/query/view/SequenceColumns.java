@@ -44,7 +44,7 @@ final class SequenceColumns {
             case 6 -> s.info().epoch();
             case 7 -> (long) Slots.of(s.schema(), s.name());
             case 8 -> (long) s.group();
-            case 9 -> CatalogRows.known(run.snapshot().leader(s.group()));
+            case 9 -> CatalogRows.known(run.data().leader(s.group()));
             case 10 -> d.dataType().sqlName();
             case 11 -> d.start();
             case 12 -> d.increment();

@@ -46,7 +46,7 @@ final class StatusRows {
     static @Nullable Object[] event(Event event) {
         return row(
                 Instant.ofEpochMilli(event.millis()),
-                event.text() + (event.more() == 0 ? "" : ", and " + event.more() + " like it"),
+                event.text() + (event.more() == 0 ? "" : ", and " + event.more() + " similar"),
                 event.user().isEmpty() ? null : event.user());
     }
 

@@ -41,12 +41,12 @@ final class UserRows {
      * {@code pg_roles}: superusers may do all that PostgreSQL has attributes for. pg_monitor is
      * listed while it has members.
      */
-    static Stream<@Nullable Object[]> roles(QueryData snapshot) {
+    static Stream<@Nullable Object[]> roles(QueryData data) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (UserInfo user : snapshot.catalog().users()) {
+        for (UserInfo user : data.catalog().users()) {
             rows.add(role(user.id(), user.name(), user.superuser(), true));
         }
-        if (snapshot.catalog().users().stream().anyMatch(UserInfo::monitor)) {
+        if (data.catalog().users().stream().anyMatch(UserInfo::monitor)) {
             rows.add(role(MONITOR_OID, GrantMonitor.ROLE, false, false));
         }
         return rows.stream();
@@ -60,15 +60,15 @@ final class UserRows {
     }
 
     /** {@code pg_auth_members}: the members of pg_monitor. The grantor is not recorded. */
-    static Stream<@Nullable Object[]> members(QueryData snapshot) {
-        return snapshot.catalog().users().stream()
+    static Stream<@Nullable Object[]> members(QueryData data) {
+        return data.catalog().users().stream()
                 .filter(UserInfo::monitor)
                 .map(user -> row(user.id(), MONITOR_OID, user.id(), null, false, true, false));
     }
 
     /** {@code pg_user}. */
-    static Stream<@Nullable Object[]> users(QueryData snapshot) {
-        return snapshot.catalog().users().stream()
+    static Stream<@Nullable Object[]> users(QueryData data) {
+        return data.catalog().users().stream()
                 .map(
                         user ->
                                 row(
@@ -84,23 +84,23 @@ final class UserRows {
     }
 
     /** {@code information_schema.usage_privileges}: what concerns the user who asks. */
-    static Stream<@Nullable Object[]> usages(QueryData snapshot, SessionInfo session) {
+    static Stream<@Nullable Object[]> usages(QueryData data, SessionInfo session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (SequenceRow sequence : snapshot.sequences()) {
+        for (SequenceRow sequence : data.sequences()) {
             SequenceInfo s = sequence.info();
             boolean owns = session.actor().owns(s.owner());
             boolean entered = s.grants().stream().anyMatch(g -> g.userId() == s.owner());
             if (owns && (!entered || s.owner() == Actor.NOBODY)) {
-                String owner = snapshot.catalog().userName(s.owner(), session);
-                rows.add(usage(s, owner, "YES", snapshot, session));
+                String owner = data.catalog().userName(s.owner(), session);
+                rows.add(usage(s, owner, "YES", data, session));
             }
             for (Grant grant : s.grants()) {
                 boolean ours = owns || grant.userId() == session.actor().userId();
                 if ((grant.privileges() & Privileges.USAGE) != 0
                         && (ours || grant.userId() == Privileges.PUBLIC)) {
                     boolean own = grant.userId() == s.owner() && s.owner() != Actor.NOBODY;
-                    String grantee = grantee(grant, snapshot, session);
-                    rows.add(usage(s, grantee, own ? "YES" : "NO", snapshot, session));
+                    String grantee = grantee(grant, data, session);
+                    rows.add(usage(s, grantee, own ? "YES" : "NO", data, session));
                 }
             }
         }
@@ -108,13 +108,9 @@ final class UserRows {
     }
 
     private static @Nullable Object[] usage(
-            SequenceInfo s,
-            String grantee,
-            String grantable,
-            QueryData snapshot,
-            SessionInfo session) {
+            SequenceInfo s, String grantee, String grantable, QueryData data, SessionInfo session) {
         return row(
-                snapshot.catalog().userName(s.owner(), session),
+                data.catalog().userName(s.owner(), session),
                 grantee,
                 session.database(),
                 s.schema(),
@@ -125,27 +121,27 @@ final class UserRows {
     }
 
     /** {@code nextval.grants}: every privilege that was granted, to whom, on what. */
-    static Stream<@Nullable Object[]> grants(QueryData snapshot, SessionInfo session) {
+    static Stream<@Nullable Object[]> grants(QueryData data, SessionInfo session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (SchemaInfo schema : snapshot.catalog().schemas()) {
+        for (SchemaInfo schema : data.catalog().schemas()) {
             for (Grant grant : schema.grants()) {
-                String grantee = grantee(grant, snapshot, session);
+                String grantee = grantee(grant, data, session);
                 add(rows, "schema", schema.name(), null, grantee, grant.privileges());
             }
         }
-        for (SequenceRow s : snapshot.sequences()) {
+        for (SequenceRow s : data.sequences()) {
             for (Grant grant : s.info().grants()) {
-                String grantee = grantee(grant, snapshot, session);
+                String grantee = grantee(grant, data, session);
                 add(rows, "sequence", s.schema(), s.name(), grantee, grant.privileges());
             }
         }
         return rows.stream();
     }
 
-    private static String grantee(Grant grant, QueryData snapshot, SessionInfo session) {
+    private static String grantee(Grant grant, QueryData data, SessionInfo session) {
         return grant.userId() == Privileges.PUBLIC
                 ? "PUBLIC"
-                : snapshot.catalog().userName(grant.userId(), session);
+                : data.catalog().userName(grant.userId(), session);
     }
 
     private static void add(

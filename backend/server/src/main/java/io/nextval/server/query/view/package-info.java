@@ -1,14 +1,15 @@
 /**
- * The views of the catalog, one row each in {@code CatalogView}: schema, columns, and what has to
- * be read to fill them. {@code CatalogRows}, {@code UserRows} and {@code PgRows} make their rows
- * from what was read for a run.
+ * The system views. {@code CatalogView} has one constant per view, with its schema, its columns and
+ * the data that it needs. {@code CatalogRows}, {@code UserRows} and {@code PgRows} produce the rows
+ * from the {@code QueryData} of an execution.
  *
- * <p>Tools and drivers read PostgreSQL's own tables, so {@code pg_catalog} has its columns in its
- * order, and the oid of a sequence is the sequence's id.
+ * <p>Tools and drivers depend on the names, order and types of the columns. The tables of {@code
+ * pg_catalog} therefore have PostgreSQL's columns in PostgreSQL's order. The OID of a sequence is
+ * its id.
  *
- * <p>These classes decide who sees what: the standard's views list the sequences that the user has
- * a privilege on, the value handed out last is NULL for whoever may not read it, and a password's
- * verifier is in no view. Names, order and types of the columns are what tools rely on.
+ * <p>These classes enforce visibility. The standard views list only the sequences on which the user
+ * has a privilege, the last value is NULL for a user who may not read it, and no view exposes a
+ * password verifier.
  */
 @NullMarked
 package io.nextval.server.query.view;

@@ -18,78 +18,79 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Where the rows of the catalog come from. Any thread; nothing here blocks. */
-public interface CatalogSource {
+/**
+ * Supplies the data that queries read. Called by the query engine; thread-safe and non-blocking.
+ */
+public interface QuerySource {
 
     /**
-     * Reads sequences as they are now, by schema and name; what was done before the call is seen.
-     * The future fails with an unchecked exception if a group does not answer.
+     * Reads sequences, sorted by schema and name. The result reflects every command that completed
+     * before the call. The future fails with an unchecked exception if a group does not respond.
      *
-     * @param names the sequences asked for, each with its schema; null for all
+     * @param names schema-qualified names, or null for all sequences
      */
     CompletableFuture<List<SequenceRow>> sequences(@Nullable Set<QualifiedName> names);
 
     /**
-     * Reads of all sequences those that are chosen, and maybe more. The future fails as above.
+     * Reads the chosen sequences, and possibly others. Fails like {@link #sequences}.
      *
-     * @return gives them by schema and name, on a thread that may work for a while
+     * @return a supplier of the rows, sorted by schema and name; call it on a worker thread
      */
     default CompletableFuture<Supplier<List<SequenceRow>>> chosen(SequenceChoice choice) {
         return sequences(null).thenApply(rows -> () -> rows);
     }
 
     /**
-     * Reads what sequences know of their numbers, of those whose names pass the test. The future
-     * fails as above.
+     * Reads the accounts of the sequences whose names pass the test. Fails like {@link #sequences}.
      *
-     * @return gives them by schema and name, on a thread that may work for a while
+     * @return a supplier of the accounts, sorted by schema and name; call it on a worker thread
      */
     default CompletableFuture<Supplier<List<SequenceAccounts>>> accounts(
             Predicate<SequenceName> test) {
         return CompletableFuture.completedFuture(List::of);
     }
 
-    /** Reads the schemas and the users as they are now. */
+    /** Reads the current schemas and users from the catalog group. */
     CompletableFuture<CatalogState> catalogState();
 
     /**
-     * The same for readers whom an old answer helps more than none: of a group that gives no answer
-     * soon and has no leader, they get what this node knew last.
+     * Returns a source that falls back to this node's possibly stale replica if a group does not
+     * respond soon and has no leader.
      *
-     * @param told the number of each such group, before the answer is there
-     * @param threads where this node's copy is read
+     * @param staleGroups receives the number of each such group before the read completes
+     * @param threads executor that reads the local replica
      */
-    default CatalogSource orLastKnown(IntConsumer told, Executor threads) {
+    default QuerySource orLastKnown(IntConsumer staleGroups, Executor threads) {
         return this;
     }
 
-    /** Asks all nodes how they are: known within a second, and never a failure. */
-    default CompletableFuture<ClusterReport> figures() {
+    /** Collects the status of all nodes. Completes within a second and never fails. */
+    default CompletableFuture<ClusterReport> report() {
         return CompletableFuture.completedFuture(ClusterReport.EMPTY);
     }
 
-    /** What the nodes saw happen lately, the newest first; known as soon. */
+    /** Collects the recent events of all nodes, newest first. Completes within a second. */
     default CompletableFuture<List<Event>> events() {
         return CompletableFuture.completedFuture(List.of());
     }
 
-    /** What this node believes: the nodes of the cluster, by id. */
+    /** Returns this node's view of the cluster's nodes, sorted by id. */
     List<NodeRow> nodes();
 
-    /** What this node believes: the groups, by number, with members and leader. */
+    /** Returns this node's view of the groups, with members and leader, sorted by number. */
     List<GroupInfo> groups();
 
-    /** What this node believes: which group owns which slots. */
+    /** Returns this node's view of the assignment of slots to groups. */
     List<SlotRun> slots();
 
-    /** The settings of this node that may be shown. */
+    /** Returns the settings of this node that users may see. */
     List<SettingRow> settings();
 
     /**
      * One setting of this node.
      *
      * @param name its key in a configuration file
-     * @param value as it is in force
+     * @param value the effective value
      * @param defaultValue empty for none
      * @param description what it does
      */

@@ -3,10 +3,10 @@ package io.nextval.server.query;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
-import io.nextval.server.query.run.CatalogSource;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.GroupSequences;
 import io.nextval.server.query.run.NodeRow;
+import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.state.Answer;
@@ -29,20 +29,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** A catalog with many sequences in the states of two groups, which are read as in a cluster. */
-final class StoredCatalog implements CatalogSource {
+/** A source of many sequences, read from the state machines of two groups as in a cluster. */
+final class StoredSource implements QuerySource {
     private static final int MIDDLE = 2048;
     private static final SequenceDefinition PLAIN =
             new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
 
-    private final ListedCatalog cluster = new ListedCatalog();
+    private final ListedSource cluster = new ListedSource();
     private final List<GroupState> groups = new ArrayList<>();
 
-    /** How many sequences became rows. */
+    /** Number of sequences converted to rows. */
     final AtomicLong read = new AtomicLong();
 
     /** Half of them are in the schema "public", half in "shop", with names that are in both. */
-    StoredCatalog(int sequences) {
+    StoredSource(int sequences) {
         for (int number = 1; number <= 2; number++) {
             GroupState group = GroupState.empty(number);
             List<Command> first = new ArrayList<>();
@@ -103,13 +103,13 @@ final class StoredCatalog implements CatalogSource {
         return chosen(choice).thenApply(Supplier::get);
     }
 
-    /** The same for a query that is told all there is, whatever it needs. */
-    CatalogSource withoutChoice() {
-        return new CatalogSource() {
+    /** Returns a source that ignores filters and always returns everything. */
+    QuerySource withoutChoice() {
+        return new QuerySource() {
             @Override
             public CompletableFuture<List<SequenceRow>> sequences(
                     @Nullable Set<QualifiedName> names) {
-                return StoredCatalog.this.sequences(names);
+                return StoredSource.this.sequences(names);
             }
 
             @Override
@@ -118,8 +118,8 @@ final class StoredCatalog implements CatalogSource {
             }
 
             @Override
-            public CompletableFuture<ClusterReport> figures() {
-                return cluster.figures();
+            public CompletableFuture<ClusterReport> report() {
+                return cluster.report();
             }
 
             @Override
@@ -150,8 +150,8 @@ final class StoredCatalog implements CatalogSource {
     }
 
     @Override
-    public CompletableFuture<ClusterReport> figures() {
-        return cluster.figures();
+    public CompletableFuture<ClusterReport> report() {
+        return cluster.report();
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.nextval.server.query.plan;
 
 import io.nextval.server.query.value.Types;
-import io.nextval.server.query.view.CatalogColumn;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.Relation;
+import io.nextval.server.query.view.ViewColumn;
 import io.nextval.sql.QualifiedName;
 
 import org.apache.calcite.jdbc.CalciteSchema;
@@ -22,19 +22,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The catalog as Calcite sees it. Every name in a schema that is not ours is taken for a sequence,
- * and every schema is taken to exist: whether it does is known only when the groups were asked,
- * which {@link Catalog} does before a query runs.
+ * Presents schemas and relations to Calcite during planning. Every schema is assumed to exist, and
+ * every name outside the system schemas is assumed to be a sequence. {@code QueryEngine} checks
+ * both against the fetched data before it runs the query.
  */
-public final class CatalogSchemas {
-    private CatalogSchemas() {}
+public final class QuerySchemas {
+    private QuerySchemas() {}
 
     /** Returns the root for one plan. */
     static CalciteSchema root() {
         return CalciteSchema.createRootSchema(false, false, "", new Root());
     }
 
-    /** A table of Calcite's that carries our relation. */
+    /** A Calcite table that wraps a {@link Relation}. */
     public static final class RelationTable extends AbstractTable {
         private final Relation relation;
 
@@ -49,7 +49,7 @@ public final class CatalogSchemas {
         @Override
         public RelDataType getRowType(RelDataTypeFactory factory) {
             RelDataTypeFactory.Builder row = factory.builder();
-            for (CatalogColumn column : relation.columns()) {
+            for (ViewColumn column : relation.columns()) {
                 row.add(column.name(), Types.nullable(factory, column.typeName()));
             }
             return row.build();
@@ -93,7 +93,7 @@ public final class CatalogSchemas {
         }
     }
 
-    /** Knows things by their exact names only, and cannot list them. */
+    /** A lookup that resolves exact names only and cannot list its entries. */
     private abstract static class AnyName<T> implements Lookup<T> {
         @Override
         public @Nullable Named<T> getIgnoreCase(String name) {

@@ -10,20 +10,22 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The sequences of one run by oid and by name, for functions that are called for each row. */
-public final class CatalogIndex {
+/**
+ * Indexes the sequences of one execution by OID and by name, for functions that run once per row.
+ */
+public final class SequenceLookup {
     private final Map<Long, SequenceRow> byOid = new HashMap<>();
     private final Map<QualifiedName, SequenceRow> byName = new HashMap<>();
 
-    private CatalogIndex(QueryData snapshot) {
-        for (SequenceRow row : snapshot.sequences()) {
+    private SequenceLookup(QueryData data) {
+        for (SequenceRow row : data.sequences()) {
             byOid.put(row.info().id(), row);
             byName.put(new QualifiedName(row.schema(), row.name()), row);
         }
     }
 
-    public static CatalogIndex of(Execution run) {
-        return run.once(CatalogIndex.class, () -> new CatalogIndex(run.snapshot()));
+    public static SequenceLookup of(Execution run) {
+        return run.once(SequenceLookup.class, () -> new SequenceLookup(run.data()));
     }
 
     public @Nullable SequenceRow sequence(long oid) {

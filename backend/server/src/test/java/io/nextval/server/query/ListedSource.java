@@ -3,9 +3,9 @@ package io.nextval.server.query;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
-import io.nextval.server.query.run.CatalogSource;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.NodeRow;
+import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.server.state.Slots;
@@ -28,8 +28,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** A catalog of literal rows, which remembers what it was asked for. */
-final class ListedCatalog implements CatalogSource {
+/** A source of fixed rows that records its requests. */
+final class ListedSource implements QuerySource {
     static final SessionInfo SESSION = new SessionInfo("public", "ann", "nextval");
 
     private static final List<SequenceRow> SEQUENCES =
@@ -40,10 +40,10 @@ final class ListedCatalog implements CatalogSource {
                     row("shop", "baskets", bigint(1, 1000, false), 5000, true, null, 3),
                     row("shop", "countdown", small(), -3, true, null, 1));
 
-    /** What {@link #sequences} was asked for, in order; null for all. */
+    /** The arguments of each call to {@link #sequences}; null means all sequences. */
     final List<@Nullable Set<QualifiedName>> asked = new ArrayList<>();
 
-    /** Whether the groups give no answer. */
+    /** Whether the groups are unavailable. */
     volatile boolean silent;
 
     private static SequenceDefinition bigint(long increment, long cache, boolean cycle) {
@@ -111,8 +111,8 @@ final class ListedCatalog implements CatalogSource {
     }
 
     @Override
-    public CompletableFuture<ClusterReport> figures() {
-        return CompletableFuture.completedFuture(ListedFigures.REPORT);
+    public CompletableFuture<ClusterReport> report() {
+        return CompletableFuture.completedFuture(SampleReport.REPORT);
     }
 
     @Override

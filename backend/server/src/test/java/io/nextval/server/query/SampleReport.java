@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.UUID;
 
-/** How three nodes are of which one is down, and one is of an older version. */
-final class ListedFigures {
+/** The status of three nodes, of which one is down and one runs an older version. */
+final class SampleReport {
     private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
     private static final NodeStatus FIRST =
@@ -60,7 +60,7 @@ final class ListedFigures {
                                     "node n3 does not answer",
                                     "start it")));
 
-    private ListedFigures() {}
+    private SampleReport() {}
 
     private static NodeReport node(String id, boolean up, @Nullable NodeStatus nodeStatus) {
         NodeRecord record = new NodeRecord(id, new UUID(0, 1), "h:7651", "h", 7650, "");
