@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Everything one node is told at its start: immutable and checked. {@link ConfigLoader} makes it
@@ -81,137 +82,39 @@ public record NodeConfig(
                 null);
     }
 
-    /** The same node with other rules for who may use it. */
+    /** Returns a copy with other security settings. */
     public NodeConfig with(SecurityConfig other) {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                other,
-                blockValidityMillis,
-                join,
-                zone,
-                embedded,
-                slowCallMillis,
-                postgres);
+        return copy(draft -> draft.security = other);
     }
 
-    /** The same node in a zone. */
+    /** Returns a copy in the given zone. */
     public NodeConfig inZone(String name) {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                security,
-                blockValidityMillis,
-                join,
-                name,
-                embedded,
-                slowCallMillis,
-                postgres);
+        return copy(draft -> draft.zone = name);
     }
 
-    /** The same node, which is to come to a cluster that is there. */
+    /** Returns a copy that joins the cluster of the given nodes. */
     public NodeConfig joining(List<HostPort> nodes) {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                security,
-                blockValidityMillis,
-                nodes,
-                zone,
-                embedded,
-                slowCallMillis,
-                postgres);
+        return copy(draft -> draft.join = nodes);
     }
 
-    /** The same node with another validity of blocks. */
+    /** Returns a copy with another lease time for cached blocks. */
     public NodeConfig withBlockValidityMillis(long millis) {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                security,
-                millis,
-                join,
-                zone,
-                embedded,
-                slowCallMillis,
-                postgres);
+        return copy(draft -> draft.blockValidityMillis = millis);
     }
 
-    /** The same node in the JVM of the application that uses it. */
+    /** Returns a copy for a node that runs in the JVM of an application. */
     public NodeConfig asEmbedded() {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                security,
-                blockValidityMillis,
-                join,
-                zone,
-                true,
-                slowCallMillis,
-                postgres);
+        return copy(draft -> draft.embedded = true);
     }
 
-    /** The same node, which tells of calls that take longer than this. */
+    /** Returns a copy with another threshold for logging slow calls. */
     public NodeConfig withSlowCallMillis(long millis) {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                security,
-                blockValidityMillis,
-                join,
-                zone,
-                embedded,
-                millis,
-                postgres);
+        return copy(draft -> draft.slowCallMillis = millis);
     }
 
-    /** The same node, which speaks PostgreSQL's protocol too. */
+    /** Returns a copy that also serves the PostgreSQL protocol. */
     public NodeConfig withPostgres(HostPort address) {
-        return new NodeConfig(
-                id,
-                data,
-                listen,
-                advertised,
-                raft,
-                http,
-                peers,
-                security,
-                blockValidityMillis,
-                join,
-                zone,
-                embedded,
-                slowCallMillis,
-                address);
+        return copy(draft -> draft.postgres = address);
     }
 
     /**
@@ -229,5 +132,36 @@ public record NodeConfig(
     /** True if this node is a cluster of its own. */
     public boolean single() {
         return peers.isEmpty();
+    }
+
+    private NodeConfig copy(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return new NodeConfig(
+                id,
+                data,
+                listen,
+                advertised,
+                raft,
+                http,
+                peers,
+                draft.security,
+                draft.blockValidityMillis,
+                draft.join,
+                draft.zone,
+                draft.embedded,
+                draft.slowCallMillis,
+                draft.postgres);
+    }
+
+    /** The components that a copy can change, initially those of this configuration. */
+    private final class Draft {
+        SecurityConfig security = security();
+        long blockValidityMillis = blockValidityMillis();
+        List<HostPort> join = join();
+        String zone = zone();
+        boolean embedded = embedded();
+        long slowCallMillis = slowCallMillis();
+        @Nullable HostPort postgres = postgres();
     }
 }

@@ -317,7 +317,7 @@ public final class Node implements AutoCloseable {
         if (!config.embedded()) {
             ShutdownLogFilter.mute();
         }
-        Thread closer = new Thread(this::close, "node-failure");
+        Thread closer = new Thread(this::close, "node-shutdown");
         closer.start();
     }
 

@@ -43,7 +43,7 @@ final class PeerInquiry implements AutoCloseable {
     private final Map<String, CompletableFuture<Void>> answered = new TreeMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
     private final ExecutorService threads =
-            Executors.newCachedThreadPool(DaemonThreads.named("inquiry"));
+            Executors.newCachedThreadPool(DaemonThreads.named("peer-inquiry"));
 
     /** What is asked, and what becomes of the answers. Called by several threads. */
     interface Peers {

@@ -79,7 +79,8 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     private final Map<String, HostPort> remembered = new ConcurrentHashMap<>();
 
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("directory-age"));
+            Executors.newSingleThreadScheduledExecutor(
+                    DaemonThreads.named("stale-directory-check"));
     private volatile @Nullable RaftNode raft;
     private boolean running;
     private @Nullable StartupException refusal;

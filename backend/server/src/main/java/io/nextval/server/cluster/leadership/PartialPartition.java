@@ -46,7 +46,7 @@ public final class PartialPartition {
     }
 
     /** Call it several times a second. Blocks while it asks other nodes and hands groups over. */
-    public void look() {
+    public void tick() {
         if (transferCandidates.hearsAllLeaders()
                 || raft.diskOverdue()
                 || raft.replicas().stream().noneMatch(GroupReplica::leading)) {
@@ -71,7 +71,9 @@ public final class PartialPartition {
         for (GroupReplica replica : raft.replicas()) {
             if (replica.leading() && !connected.isEmpty()) {
                 Thread move =
-                        new Thread(() -> move(replica, connected), "hand-over-" + replica.group());
+                        new Thread(
+                                () -> move(replica, connected),
+                                "leadership-transfer-" + replica.group());
                 move.setDaemon(true);
                 move.start();
                 moves.add(move);

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
  * Which other nodes are fit to take a lead now, as they say themselves. One that has just started
  * has the log soon, but has yet to apply it, and to compile its code; callers would wait for both.
  * One whose disk is overdue could commit nothing, nor could one that cannot {@link
- * VoterReachability reach} a quorum. {@link #fit} and {@link #connected} block for a moment; the
- * rest may be called from any thread.
+ * VoterReachability reach} a quorum. {@link #canLead} and {@link #connected} block for a moment;
+ * the rest may be called from any thread.
  */
 public final class TransferCandidates {
     private static final Logger LOG = LoggerFactory.getLogger(TransferCandidates.class);
@@ -56,7 +56,7 @@ public final class TransferCandidates {
     }
 
     /** This node has run for a while and done what costs time when it is done first. */
-    public void practised() {
+    public void markWarmedUp() {
         practised = true;
     }
 
@@ -99,7 +99,7 @@ public final class TransferCandidates {
      * Whether a node says that it is fit to lead a group; one of the first release always is. A
      * node that misses a leader is not, unless this node misses one too.
      */
-    public boolean fit(String node, GroupReplica replica) {
+    public boolean canLead(String node, GroupReplica replica) {
         List<String> words =
                 words(node, others.ask(PeerStatusExchange.WHICH_LEADS, ANSWER_MILLIS).get(node));
         return words.equals(List.of(""))

@@ -92,7 +92,7 @@ public final class MembershipController implements AutoCloseable {
         this.directory = directory;
         this.legacyVoterDetector = new LegacyVoterDetector(others);
         this.fatal = fatal;
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("members"));
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("membership"));
         var unused =
                 thread.scheduleWithFixedDelay(
                         this::work, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);

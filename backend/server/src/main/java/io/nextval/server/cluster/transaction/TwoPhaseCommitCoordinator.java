@@ -49,7 +49,8 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
     public TwoPhaseCommitCoordinator(List<GroupReplica> replicas) {
         this.replicas = replicas;
         this.catalog = replicas.get(GroupState.CATALOG_GROUP);
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("tasks"));
+        this.thread =
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("two-phase-commit"));
         var unused =
                 thread.scheduleWithFixedDelay(
                         this::work, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);

@@ -65,7 +65,7 @@ final class LeaderLink implements AutoCloseable {
                         10,
                         TimeUnit.SECONDS,
                         new ArrayBlockingQueue<>(WAITING_MAX),
-                        DaemonThreads.named("group-" + group + "-link"));
+                        DaemonThreads.named("group-" + group + "-forwarder"));
         senders.allowCoreThreadTimeOut(true);
     }
 

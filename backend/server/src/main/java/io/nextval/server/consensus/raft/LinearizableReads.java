@@ -80,7 +80,7 @@ final class LinearizableReads {
                         10,
                         TimeUnit.SECONDS,
                         new LinkedBlockingQueue<>(), // no longer than READS_WAITING of each group
-                        DaemonThreads.named("group-reads"));
+                        DaemonThreads.named("linearizable-reads"));
         threads.allowCoreThreadTimeOut(true);
         return threads;
     }

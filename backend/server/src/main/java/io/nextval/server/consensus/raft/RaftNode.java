@@ -101,7 +101,7 @@ public final class RaftNode implements AutoCloseable {
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);
         this.addresses = new ConcurrentHashMap<>(peers);
-        this.saver = Executors.newSingleThreadExecutor(DaemonThreads.named("snapshot-saver"));
+        this.saver = Executors.newSingleThreadExecutor(DaemonThreads.named("snapshot-writer"));
         if (clusterId != null) {
             belongTo(clusterId, groups);
         }

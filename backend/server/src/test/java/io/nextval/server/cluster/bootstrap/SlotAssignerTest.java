@@ -1,4 +1,4 @@
-package io.nextval.server.cluster;
+package io.nextval.server.cluster.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,12 +11,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 
 @Timeout(30)
-class MaintenanceLoopTest {
+class SlotAssignerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 7, 64, 4096})
     void givesEverySlotToOneGroupAndEveryGroupItsShare(int groups) {
-        List<SlotRun> runs = MaintenanceLoop.evenRuns(groups);
+        List<SlotRun> runs = SlotAssigner.evenRuns(groups);
         int next = 0;
         for (int g = 0; g < groups; g++) {
             SlotRun run = runs.get(g);

@@ -1,0 +1,96 @@
+package io.nextval.server.cluster.bootstrap;
+
+import io.nextval.server.command.Command;
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.PeerClient;
+import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.state.Answer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Keeps this node's addresses and zone up to date in the catalog, and stops the node if the catalog
+ * rejects its record. Called by the maintenance thread; may block.
+ */
+public final class NodeRegistration {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
+    private static final long LEADER_WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final RaftNode raft;
+    private final NodeRecord record;
+    private final String zone;
+    private final Consumer<StartupException> fatal;
+    private final long startNanos = System.nanoTime();
+
+    /**
+     * @param zone the zone of this node; empty if it has none
+     * @param fatal receives the catalog's rejection
+     */
+    public NodeRegistration(
+            RaftNode raft, NodeRecord record, String zone, Consumer<StartupException> fatal) {
+        this.raft = raft;
+        this.record = record;
+        this.zone = zone;
+        this.fatal = fatal;
+    }
+
+    /** Sends the catalog whatever it lacks about this node. */
+    public void tick() {
+        GroupReplica catalog = raft.replicas().get(0);
+        registerNode(catalog);
+        registerZone(catalog);
+    }
+
+    private void registerNode(GroupReplica catalog) {
+        String leader = catalog.leaderHint();
+        // After an address change, no leader contacts this node until it has registered, so the
+        // wait for a leader is limited.
+        boolean early = leader.isEmpty() && System.nanoTime() - startNanos < LEADER_WAIT_NANOS;
+        if (early || catalog.state().nodes().contains(record)) {
+            return;
+        }
+        if (!leader.equals(record.id())) {
+            registerWithRemoteLeader();
+        } else if (catalog.leading()) {
+            Answer answer = IdempotentCommands.propose(catalog, new Command.RecordNode(record));
+            stopIfRejected(answer instanceof Answer.Rejected rejected ? rejected.message() : "");
+        }
+    }
+
+    /** The initial nodes of a cluster register their zones once all voters support the command. */
+    private void registerZone(GroupReplica catalog) {
+        Command.AdmitNode command = new Command.AdmitNode(record, zone);
+        boolean changed =
+                catalog.state().knownNodes().stream()
+                        .anyMatch(n -> n.record().equals(record) && !n.zone().equals(zone));
+        if (changed && catalog.allRead(command).getNow(false)) {
+            var unused = IdempotentCommands.propose(catalog, command);
+        }
+    }
+
+    private void registerWithRemoteLeader() {
+        try (PeerClient client = raft.peerClient()) {
+            stopIfRejected(client.tell(new Command.RecordNode(record)));
+        } catch (IOException e) {
+            // Expected while a cluster starts: the catalog has no reachable leader yet.
+            boolean overdue = System.nanoTime() - startNanos > WARN_AFTER_NANOS;
+            LOG.atLevel(overdue ? Level.WARN : Level.DEBUG)
+                    .log("cannot register this node in the catalog yet: {}", e.toString());
+        }
+    }
+
+    private void stopIfRejected(String rejection) {
+        if (!rejection.isEmpty()) {
+            fatal.accept(new StartupException(StartupException.EXIT_DATA, rejection));
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.nextval.server.cluster.directory;
+
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.RaftNode;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Takes a periodic snapshot of every group, so that the logs of idle groups are compacted too.
+ * Called by the maintenance thread; blocks while a snapshot is taken.
+ *
+ * <p>The first snapshot of a process loads so much code that its group pauses for about 100 ms, and
+ * it does so on all nodes at once, because all snapshot a group at the same entry. So soon after it
+ * starts, each node takes warm-up snapshots of the catalog and of the groups that it does not lead,
+ * where no client waits for a value.
+ */
+public final class SnapshotScheduler {
+    private static final long PERIOD_NANOS =
+            TimeUnit.MILLISECONDS.toNanos(
+                    Long.getLong("nextval.raft.snapshotPeriodMillis", 600_000));
+    private static final long WARM_UP_DELAY_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final RaftNode raft;
+    private final BooleanSupplier bootstrapped;
+    private final Runnable onWarmedUp;
+    private long snapshotNotBefore = System.nanoTime() + PERIOD_NANOS;
+    private long warmUpNotBefore = System.nanoTime() + WARM_UP_DELAY_NANOS;
+    private boolean warmedUp;
+
+    /**
+     * @param bootstrapped whether the cluster can issue values
+     * @param warmsUp whether to take warm-up snapshots
+     * @param onWarmedUp runs after the warm-up, or at once if there is none
+     */
+    public SnapshotScheduler(
+            RaftNode raft, BooleanSupplier bootstrapped, boolean warmsUp, Runnable onWarmedUp) {
+        this.raft = raft;
+        this.bootstrapped = bootstrapped;
+        this.onWarmedUp = onWarmedUp;
+        if (!warmsUp) {
+            warmedUp = true;
+            onWarmedUp.run();
+        }
+    }
+
+    /** Takes the snapshots that are due. */
+    public void tick() {
+        long now = System.nanoTime();
+        if (now - snapshotNotBefore >= 0) {
+            snapshotNotBefore = now + PERIOD_NANOS;
+            raft.replicas().forEach(raft::snapshot);
+        } else if (!warmedUp) {
+            warmUp(now);
+        }
+    }
+
+    private void warmUp(long now) {
+        if (!serving()) {
+            warmUpNotBefore = now + WARM_UP_DELAY_NANOS;
+        } else if (now - warmUpNotBefore >= 0) {
+            warmedUp = true;
+            raft.replicas().stream()
+                    .filter(replica -> replica.group() == 0 || !replica.leading())
+                    .forEach(raft::snapshot);
+            onWarmedUp.run();
+        }
+    }
+
+    /** Whether every group has a leader, and this node has caught up with it. */
+    private boolean serving() {
+        return bootstrapped.getAsBoolean()
+                && raft.replicas().stream().allMatch(GroupReplica::hasAppliedTerm);
+    }
+}
