@@ -1,4 +1,4 @@
-# A Nextval node, from the distribution that the build has packed:
+# Image of a Nextval node, built from the packaged distribution:
 #
 #   backend/bin/nextval version                       # builds it, if it is missing or outdated
 #   docker build -f backend/docker/Dockerfile -t nextval/nextval:0.2.0 backend
@@ -14,7 +14,7 @@ COPY docker/container.properties /opt/nextval/conf/
 RUN chmod 0755 /opt/nextval/bin/*
 
 FROM ${BASE_IMAGE}
-# The user is written as a line of its own, since not every base image has a command for it.
+# Edit /etc/passwd directly, because not every base image has useradd.
 RUN echo 'nextval:x:10001:' >> /etc/group \
     && echo 'nextval:x:10001:10001:Nextval:/var/lib/nextval:/bin/sh' >> /etc/passwd \
     && mkdir -p /var/lib/nextval \
@@ -27,7 +27,7 @@ ENV PATH=/opt/nextval/bin:$PATH \
 USER 10001:10001
 WORKDIR /var/lib/nextval
 VOLUME /var/lib/nextval
-# clients, other nodes, health
+# client port, Raft port, HTTP port
 EXPOSE 7650 7651 7652
 HEALTHCHECK --interval=5s --timeout=5s --start-period=60s --retries=3 CMD ["healthcheck"]
 STOPSIGNAL SIGTERM

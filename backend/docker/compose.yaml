@@ -2,16 +2,16 @@
 #
 #   docker compose -f backend/docker/compose.yaml up --build -d
 #
-# The first user is `nextval`; its password stands once in the log of one node:
+# The first user is `nextval`; one node prints its password to the log, once:
 #
 #   docker compose -f backend/docker/compose.yaml logs | grep password
 #
 # From this machine: jdbc:nextval://localhost:7650,localhost:7660,localhost:7670/public
 # From a container in the same network: jdbc:nextval://n1,n2,n3/public?tls=disable
 #
-# The nodes trust whoever is in their network: NEXTVAL_INSECURE lets them talk to each other
-# without mutual TLS, so no other containers belong there but clients that may do everything.
-# Clients log in all the same. docs/security.md says how to make certificates; mount them and set
+# NEXTVAL_INSECURE lets the nodes communicate without mutual TLS, so any container in their network
+# can act as a node. Attach only fully trusted containers to it. Clients must still log in.
+# docs/security.md explains how to create certificates; mount them and set
 # NEXTVAL_TLS_CERT, NEXTVAL_TLS_KEY and NEXTVAL_TLS_CA instead of NEXTVAL_INSECURE.
 x-node: &node
   image: nextval/nextval:0.2.0
@@ -21,7 +21,7 @@ x-node: &node
     args:
       BASE_IMAGE: ${BASE_IMAGE:-eclipse-temurin:25-jre}
   restart: unless-stopped
-  # The image checks itself: healthy once every group has a leader.
+  # The image has its own health check, which passes once every group has a leader.
   read_only: true
   tmpfs: /tmp
   cap_drop:

@@ -1,10 +1,10 @@
-# Three nodes in a Kubernetes cluster, each with a volume of its own; docs/operating.md says how to
-# start it, let it grow and replace a node. The image is that of the Dockerfile beside this file.
+# Three nodes in a Kubernetes cluster, each with its own volume. docs/operating.md explains how to
+# start and scale the cluster and how to replace a node. Build the image from the Dockerfile here.
 #
 # The secret `nextval` has the nodes' certificate (for *.nextval-nodes.default.svc.cluster.local and
-# `nextval`), its key, their authority, and the first user's password.
+# `nextval`), its key, the CA certificate, and the first user's password.
 #
-# Programs in the cluster connect to jdbc:nextval://nextval/public.
+# Applications in the cluster connect to jdbc:nextval://nextval/public.
 apiVersion: v1
 kind: Service
 metadata:
@@ -17,7 +17,7 @@ spec:
     - name: clients
       port: 7650
 ---
-# The nodes' own names. They find each other before they are ready.
+# Headless service for the pods' DNS names. Nodes must resolve each other before they are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -66,7 +66,7 @@ spec:
     metadata:
       labels: *labels
     spec:
-      # A node ends by itself within 8 seconds, after it has handed over what it leads.
+      # A node transfers its leaderships and exits within 8 seconds of SIGTERM.
       terminationGracePeriodSeconds: 20
       enableServiceLinks: false
       automountServiceAccountToken: false
@@ -107,7 +107,7 @@ spec:
               value: "nextval-0=nextval-0.$(NODES):7651,\
                 nextval-1=nextval-1.$(NODES):7651,\
                 nextval-2=nextval-2.$(NODES):7651"
-            # A directory of the node's own: the root of the volume belongs to others too.
+            # Use a subdirectory: the root of the volume is not owned by the node alone.
             - name: NEXTVAL_DATA
               value: /var/lib/nextval/data
             - name: NEXTVAL_SUPERUSER_PASSWORD_FILE

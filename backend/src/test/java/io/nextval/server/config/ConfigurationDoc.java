@@ -12,25 +12,61 @@ final class ConfigurationDoc {
             """
             # Configuration of a node
 
-            Each setting of `nextval server` is an option, a variable or a line in a file. The first of these wins:
+            Each setting of `nextval server` can be given in three ways. In order of precedence:
 
-            1. `--block_validity 5000`
-            2. `NEXTVAL_BLOCK_VALIDITY=5000` in the environment
-            3. `block_validity = 5000` in the file that `--config` names: a properties file in UTF-8 or UTF-16, such as
-               `conf/nextval.properties` of the distribution, which shows defaults and allowed values.
+            1. A command-line option: `--block_validity 5000`
+            2. An environment variable: `NEXTVAL_BLOCK_VALIDITY=5000`
+            3. A line in the properties file that `--config` names: `block_validity = 5000`. The file is
+               in UTF-8 or UTF-16. `conf/nextval.properties` in the distribution is a template that
+               lists the defaults and allowed values.
 
-            A node refuses unknown names and bad values, and says what is allowed.
-            [security.md](security.md) explains logins and TLS.
+            A node refuses to start if a name is unknown or a value is invalid.
+            [security.md](security.md) explains authentication and TLS. [operating.md](operating.md)
+            explains how to set up a cluster, and covers logging and exit codes.
 
-            | setting | value | default | |
+            ## Settings
+
+            | setting | value | default | description |
             |---|---|---|---|
             """;
 
     private static final String END =
             """
 
-            `JAVA_HOME` names the JVM, `NEXTVAL_JAVA_OPTS` has its options, which win over `conf/server.jvm.options`.
-            [operating.md](operating.md) sets up a cluster with all of this, and has the log, messages and exit codes.
+            ## JVM options
+
+            `JAVA_HOME` selects the JVM. `NEXTVAL_JAVA_OPTS` adds JVM options, which override those in
+            `conf/server.jvm.options`. See [sizing.md](sizing.md) for the heap size.
+
+            ## System properties
+
+            These properties tune a node; most clusters need none of them. Set them in
+            `NEXTVAL_JAVA_OPTS`, for example `-Dnextval.raft.groups=1`. The node reads them at startup.
+            Unlike settings, they are not validated: a misspelled name is ignored, and a value that is
+            not a number leaves the default in place.
+
+            | property | default | description |
+            |---|---|---|
+            | `nextval.raft.groups` | number of initial nodes, at least 3 | Number of sequencer groups, \
+            the Raft groups over which the sequences are sharded. Read only when a cluster is \
+            bootstrapped with `peers`, and must be the same on all initial nodes. A node that starts \
+            without `peers` or `join` creates one sequencer group. Fewer groups give more throughput \
+            if all nodes share a few processors. |
+            | `nextval.raft.replaceVoterAfterMillis` | `60000` | Milliseconds for which a voter may \
+            fail to follow the log before a learner replaces it. Keep it above the time that a restart \
+            takes. |
+            | `nextval.raft.snapshotThreshold` | `100000` | Number of log entries after which a group \
+            takes a snapshot. |
+            | `nextval.raft.snapshotPeriodMillis` | `600000` | Milliseconds between periodic snapshots, \
+            which compact the logs of groups that have little traffic. |
+            | `nextval.raft.logPreserve` | `10000` | Number of recent entries that log compaction \
+            keeps, so that a lagging follower can catch up without a snapshot. |
+            | `nextval.memory.graceSeconds` | `120` | Seconds for which the heap of an unreachable node \
+            still limits the [memory budget](sizing.md). |
+            | `nextval.log.level` | `INFO` | Level of Nextval's own loggers, such as `DEBUG` or `WARN`. \
+            Overrides `--verbose`. |
+
+            Other `nextval.*` properties are for the launcher, tests and benchmarks, and may change.
             """;
 
     private ConfigurationDoc() {}
@@ -64,9 +100,10 @@ final class ConfigurationDoc {
 
     static String propertiesFile() {
         StringBuilder file = new StringBuilder();
-        file.append("# Settings of a Nextval node: bin/nextval server --config THIS_FILE\n");
+        file.append("# Settings of a Nextval node. Usage: bin/nextval server --config THIS_FILE\n");
         file.append(
-                "# Each line shows the default. Options and NEXTVAL_* variables win over it.\n");
+                "# Each line shows the default. Options and NEXTVAL_* variables override this"
+                        + " file.\n");
         for (Setting setting : Setting.values()) {
             if (setting.allowedInFile()) {
                 file.append('\n');

@@ -1,13 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  The log of `nextval server`: conf/logback.xml of the distribution. Changes hold within 30 seconds,
-  without a restart. -Dlogback.configurationFile=FILE in NEXTVAL_JAVA_OPTS names another file.
+  Logging configuration of `nextval server`: conf/logback.xml in the distribution. Changes take
+  effect within 30 seconds, without a restart. To use another file, add
+  -Dlogback.configurationFile=FILE to NEXTVAL_JAVA_OPTS.
 
-  Everything goes to standard error, which systemd and containers keep. For files, take the line
-  with nextval.log.folder out of its comment.
+  By default the log goes to standard error, which systemd and container runtimes collect. To write
+  files, uncomment the variable nextval.log.folder.
 -->
 <configuration scan="true" scanPeriod="30 seconds">
-  <!-- A directory for this node alone. It gets nextval.log and audit.log, and older ones as .gz.
+  <!-- Directory for nextval.log, audit.log and their rotated .gz files. Use one per node.
   <variable name="nextval.log.folder" value="/var/log/nextval" />
   -->
 
@@ -63,7 +64,7 @@
 
   <logger name="io.nextval" level="${level}" />
 
-  <!-- Ratis reports every unreachable peer and every election; a node says itself what matters. -->
+  <!-- Ratis reports every unreachable peer and every election; the node logs the relevant ones. -->
   <logger name="org.apache.ratis" level="ERROR" />
   <logger name="org.apache.ratis.server.raftlog" level="OFF" />
   <logger name="io.netty" level="WARN" />

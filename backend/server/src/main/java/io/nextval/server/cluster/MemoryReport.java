@@ -48,10 +48,11 @@ public record MemoryReport(
                         + " larger heap"),
         CLIENTS(
                 "a group's limit on clients",
-                "start fewer short-lived programs, or give every node a larger heap"),
+                "start fewer short-lived client processes, or give every node a larger heap"),
         ANSWERS(
-                "a group's memory for recorded answers",
-                "find the client that does not settle its calls, or give every node a larger heap"),
+                "a group's memory for recorded responses",
+                "find the client that does not acknowledge its responses, or give every node a"
+                        + " larger heap"),
         ACCOUNTS(
                 "a group's fixed limit on accounts", "settle open numbers and forget old accounts"),
         KEYS("the fixed limit on keys", "shorten KEEP KEYS"),

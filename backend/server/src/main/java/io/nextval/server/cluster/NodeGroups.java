@@ -113,7 +113,8 @@ public final class NodeGroups implements AutoCloseable {
                             + raft
                             + " cannot be bound ("
                             + e.getMessage()
-                            + "); is another node running there? Choose another with --raft",
+                            + "); stop the process that uses it, or choose another address with"
+                            + " --raft",
                     e);
         }
     }
@@ -216,14 +217,14 @@ public final class NodeGroups implements AutoCloseable {
         }
         if (refusal == null) {
             throw new StartupException(
-                    StartupException.EXIT_FAILURE, "stopped before the cluster let this node in");
+                    StartupException.EXIT_FAILURE, "stopped before the cluster admitted this node");
         } else if (!refusal.isEmpty()) {
             Objects.requireNonNull(raft).close();
             raft = null;
             directory.forget();
             throw new StartupException(
                     StartupException.EXIT_DATA,
-                    "the cluster does not let this node in: " + refusal);
+                    "the cluster refused to admit this node: " + refusal);
         }
     }
 
@@ -231,7 +232,8 @@ public final class NodeGroups implements AutoCloseable {
     private NodeIdentity found(@Nullable NodeIdentity who) {
         if (who == null) {
             throw new StartupException(
-                    StartupException.EXIT_FAILURE, "stopped before it belonged to a cluster");
+                    StartupException.EXIT_FAILURE,
+                    "stopped before this node belonged to a cluster");
         }
         directory.save(who);
         identity = who;

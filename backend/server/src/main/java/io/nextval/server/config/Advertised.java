@@ -21,7 +21,7 @@ public record Advertised(String host, int port) {
         }
         HostPort address = HostPort.parse(text);
         if (address.port() == 0) {
-            throw new IllegalArgumentException("nobody can connect to port 0");
+            throw new IllegalArgumentException("clients cannot connect to port 0");
         }
         return new Advertised(address.host(), address.port());
     }

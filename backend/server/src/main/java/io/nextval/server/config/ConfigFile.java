@@ -41,7 +41,7 @@ final class ConfigFile {
                                         + "' in "
                                         + file
                                         + NearestName.hint(key, known)
-                                        + " (known are "
+                                        + " (valid keys: "
                                         + String.join(", ", known)
                                         + ")");
                     }
@@ -71,7 +71,7 @@ final class ConfigFile {
                     e);
         }
         if (!properties.twice.isEmpty()) {
-            throw refused("the key '" + properties.twice.get(0) + "' stands twice in " + file);
+            throw refused("the key '" + properties.twice.get(0) + "' appears twice in " + file);
         }
         Map<String, String> entries = new TreeMap<>();
         for (String key : properties.stringPropertyNames()) {

@@ -108,8 +108,7 @@ public final class ConfigLoader {
         List<HostPort> join = (List<HostPort>) required(Setting.JOIN);
         if (!join.isEmpty() && !peers.isEmpty()) {
             throw refused(
-                    "--peers forms a new cluster and --join comes to one that is there: give one of"
-                            + " them");
+                    "use --peers to create a cluster or --join to join an existing one, not both");
         }
         SecurityConfig security = security();
         NodeConfig config;
@@ -146,7 +145,7 @@ public final class ConfigLoader {
         Auth auth = (Auth) required(Setting.AUTH);
         Path password = (Path) value(Setting.SUPERUSER_PASSWORD_FILE);
         if (password != null && auth != Auth.SCRAM) {
-            LOG.warn("nobody is asked for a password: superuser_password_file needs auth=scram");
+            LOG.warn("superuser_password_file is ignored: it requires auth=scram");
         }
         try {
             return new SecurityConfig(

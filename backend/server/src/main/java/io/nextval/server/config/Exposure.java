@@ -28,28 +28,29 @@ final class Exposure {
         // there.
         if (!security.tls().mutualBetweenNodes() && !loopback(config.raft())) {
             throw refused(
-                    "everybody who reaches "
+                    "anyone who can reach "
                             + config.raft()
-                            + " could act as a node of this cluster: it listens beyond this machine"
-                            + " without mutual TLS. Set "
+                            + " could act as a node of this cluster: the Raft port listens on a"
+                            + " non-loopback address without mutual TLS. Set "
                             + (config.single()
                                     ? "--raft 127.0.0.1:" + config.raft().port()
                                     : "--tls_cert, --tls_key and --tls_ca")
-                            + "; or --insecure true if that is meant");
+                            + "; or --insecure true if this is intended");
         }
     }
 
     private static void checkClients(String option, @Nullable HostPort listen, Auth auth) {
         if (listen != null && auth == Auth.TRUST && !loopback(listen)) {
             throw refused(
-                    "this node would let everybody who reaches "
+                    "anyone who can reach "
                             + listen
-                            + " do everything: it listens beyond this machine with auth=trust. Set"
+                            + " would have full access: this node listens on a non-loopback"
+                            + " address with auth=trust. Set"
                             + " --auth scram or --auth cert, or --"
                             + option
                             + " 127.0.0.1:"
                             + listen.port()
-                            + "; or --insecure true if that is meant");
+                            + "; or --insecure true if this is intended");
         }
     }
 

@@ -17,7 +17,8 @@ public record HostPort(String host, int port) {
             throw new IllegalArgumentException("the host is missing");
         }
         if (port < 0 || port > PORT_MAX) {
-            throw new IllegalArgumentException("port " + port + " is not in 0…" + PORT_MAX);
+            throw new IllegalArgumentException(
+                    "port " + port + " is not between 0 and " + PORT_MAX);
         }
     }
 
@@ -36,7 +37,8 @@ public record HostPort(String host, int port) {
             }
             String host = trimmed.substring(1, end);
             if (host.indexOf(':') < 0) {
-                throw new IllegalArgumentException("only an IPv6 address stands in [ ]");
+                throw new IllegalArgumentException(
+                        "brackets are allowed only around an IPv6 address");
             }
             if (colon != end + 1) {
                 throw new IllegalArgumentException("the port is missing");
@@ -48,7 +50,7 @@ public record HostPort(String host, int port) {
         }
         String host = trimmed.substring(0, colon);
         if (host.indexOf(':') >= 0) {
-            throw new IllegalArgumentException("an IPv6 address must stand in [ ]");
+            throw new IllegalArgumentException("an IPv6 address must be enclosed in [ ]");
         }
         return new HostPort(checkedHost(host), parsePort(trimmed.substring(colon + 1)));
     }
@@ -78,7 +80,7 @@ public record HostPort(String host, int port) {
             char c = digits.charAt(i);
             if (c < '0' || c > '9' || port > PORT_MAX) {
                 throw new IllegalArgumentException(
-                        "port '" + digits + "' is not a number in 0…" + PORT_MAX);
+                        "port '" + digits + "' is not a number between 0 and " + PORT_MAX);
             }
             port = port * 10 + (c - '0');
         }

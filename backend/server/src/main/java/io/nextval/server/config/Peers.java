@@ -38,7 +38,7 @@ final class Peers {
                 throw new IllegalArgumentException("'" + part.trim() + "': " + e.getMessage(), e);
             }
             if (peers.put(id, address) != null) {
-                throw new IllegalArgumentException("the node " + id + " stands there twice");
+                throw new IllegalArgumentException("node " + id + " is listed twice");
             }
         }
         return peers;
@@ -62,13 +62,13 @@ final class Peers {
                 throw new IllegalArgumentException("'" + part.trim() + "': " + e.getMessage(), e);
             }
             if (address.port() == 0) {
-                throw new IllegalArgumentException("at port 0 nobody can be found");
+                throw new IllegalArgumentException("port 0 is not a valid port for a peer");
             }
             addresses.add(address);
         }
         if (addresses.size() > PEERS_MAX) {
             throw new IllegalArgumentException(
-                    addresses.size() + " addresses are more than the limit of " + PEERS_MAX);
+                    addresses.size() + " addresses exceed the limit of " + PEERS_MAX);
         }
         return List.copyOf(addresses);
     }
@@ -80,16 +80,16 @@ final class Peers {
         }
         if (peers.size() > PEERS_MAX) {
             throw new IllegalArgumentException(
-                    peers.size() + " nodes are more than the limit of " + PEERS_MAX);
+                    peers.size() + " nodes exceed the limit of " + PEERS_MAX);
         }
         HostPort own = peers.get(id);
         if (own == null) {
             throw new IllegalArgumentException(
-                    "this node's id " + id + " is not among them: " + peers.keySet());
+                    "this node's id " + id + " is not among the peers: " + peers.keySet());
         }
         if (!own.equals(raft)) {
             throw new IllegalArgumentException(
-                    "they say " + own + " for " + id + ", but its Raft address is " + raft);
+                    "the list gives " + own + " for " + id + ", but its Raft address is " + raft);
         }
         Map<HostPort, String> owners = new HashMap<>();
         Map<String, HostPort> ordered = new TreeMap<>(peers);
@@ -98,7 +98,7 @@ final class Peers {
                     NodeIds.check(peer);
                     if (address.port() == 0) {
                         throw new IllegalArgumentException(
-                                peer + " has port 0, which the other nodes could not find");
+                                peer + " has port 0, to which other nodes cannot connect");
                     }
                     String other = owners.put(address, peer);
                     if (other != null) {

@@ -30,7 +30,8 @@ public record SecurityConfig(
     public SecurityConfig {
         if (auth == Auth.CERT && (tls.mode() == TlsConfig.Mode.OFF || tls.ca() == null)) {
             throw new IllegalArgumentException(
-                    "auth=cert needs TLS and somebody who signs: set tls_cert, tls_key and tls_ca");
+                    "auth=cert requires TLS and a CA certificate: set tls_cert, tls_key and"
+                            + " tls_ca");
         }
     }
 }

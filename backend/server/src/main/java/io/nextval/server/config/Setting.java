@@ -11,104 +11,120 @@ public enum Setting {
     ID(
             SettingType.NODE_ID,
             "n1",
-            "Name of this node, one of the peers. Never give it to another data directory."),
+            "Name of this node, unique in the cluster. If peers is set, it must list this name. Do"
+                    + " not reuse the name with another data directory until the node has been"
+                    + " removed from the cluster."),
     DATA(
             SettingType.PATH,
             "nextval-data",
-            "Directory for the node's log and snapshots, made if it is missing. One process at a"
-                    + " time may use it."),
-    LISTEN(SettingType.ADDRESS, "127.0.0.1:7650", "Address for clients. Port 0 is any free one."),
+            "Data directory, which holds the Raft logs and snapshots. It is created if it does not"
+                    + " exist. Only one node can use it at a time."),
+    LISTEN(
+            SettingType.ADDRESS,
+            "127.0.0.1:7650",
+            "Address on which the node accepts connections from the JDBC driver and the nextval"
+                    + " commands. Port 0 selects a free port."),
     ADVERTISE(
             SettingType.ADVERTISED,
             "",
-            "Address that clients are told, if not that of listen: needed when listen is 0.0.0.0"
-                    + " or [::], or behind address translation. Without a port, that of listen."),
+            "Address that the cluster advertises to clients for this node; by default, the listen"
+                    + " address. Set it if listen is 0.0.0.0 or [::], or if the node is behind"
+                    + " NAT. If the port is omitted, the port of listen is used."),
     RAFT(
             SettingType.ADDRESS,
             "127.0.0.1:7651",
-            "Address for the other nodes. Leave it out if there are peers: they say it."),
+            "Address on which the node accepts connections from other nodes. If peers is set, the"
+                    + " default is this node's address in that list, and the two must match."),
     HTTP(
             SettingType.ADDRESS,
             "127.0.0.1:7652",
-            "Address for browsers, and for health over HTTP: /health/live answers 200 while the"
-                    + " process works, /health/ready while numbers can be drawn here. Port 0 takes"
-                    + " any free port."),
+            "Address of the HTTP endpoint: the status page, the HTTP API, /metrics and the health"
+                    + " checks. /health/live returns 200 while the process responds, and"
+                    + " /health/ready while the node can serve clients. Port 0 selects a free"
+                    + " port."),
     POSTGRES(
             SettingType.ADDRESS,
             "",
-            "Address for clients of PostgreSQL, such as psql. Not opened without it. Port 0 takes"
-                    + " any free port."),
+            "Address on which the node accepts PostgreSQL clients, such as psql. If it is not set,"
+                    + " the PostgreSQL protocol is disabled. Port 0 selects a free port."),
     PEERS(
             SettingType.PEERS,
             "",
-            "Raft addresses of all nodes of a new cluster, for its first start; the same on every"
-                    + " node. Empty for a single node. Later starts need it only if nodes have moved"
-                    + " and do not find each other."),
+            "Names and Raft addresses of all initial nodes, including this one, to bootstrap a new"
+                    + " cluster. Must be the same on every node. Omit it for a single node. After"
+                    + " the first start it is needed only if addresses have changed and the nodes"
+                    + " cannot find each other. Cannot be combined with join."),
     JOIN(
             SettingType.ADDRESSES,
             "",
-            "Raft addresses of nodes of a cluster that is there, for the first start of a node that"
-                    + " is to come to it, with an empty data directory. Later starts ignore it."),
+            "Raft addresses of one or more nodes of an existing cluster. A node with an empty data"
+                    + " directory joins that cluster. Ignored once the node has joined."),
     ZONE(
             SettingType.ZONE,
             "",
-            "What this node shares a fate with, such as a rack or a data center. The members of"
-                    + " each group are spread over the zones."),
+            "Failure domain of this node, such as a rack or a data center. The voters of each"
+                    + " group are spread across the zones."),
     AUTH(
             SettingType.AUTH,
             "trust",
-            "How clients show who they are. trust: not at all. scram: by user and password."
-                    + " cert: by a certificate whose common name is the user; needs tls_ca. The"
-                    + " same on every node."),
+            "Client authentication method. trust: no authentication. scram: user name and password"
+                    + " (SCRAM-SHA-256). cert: a client certificate whose common name is the user"
+                    + " name; requires tls_ca. Must be the same on every node."),
     SUPERUSER(
             SettingType.USER,
             "nextval",
-            "The user that a new cluster with auth=scram or auth=cert creates, and who may do"
-                    + " everything. Later starts ignore it."),
+            "Name of the first superuser, which a cluster with auth=scram or auth=cert creates if"
+                    + " it has no users. Ignored once a user exists."),
     SUPERUSER_PASSWORD_FILE(
             SettingType.PATH,
             "",
-            "File whose first line is that user's password, for auth=scram; the same on every"
-                    + " node. Without it, the first start makes one up and prints it once to"
-                    + " standard error."),
+            "File whose first line is the password of the first superuser, for auth=scram. Use the"
+                    + " same password on every node. If it is not set, one node generates a"
+                    + " password and prints it once to standard error."),
     INSECURE(
             SettingType.BOOLEAN,
             "false",
-            "true allows auth=trust beyond this machine, and other machines at the Raft port"
-                    + " without TLS. Only for networks where everybody may do everything."),
+            "If true, the node may listen on non-loopback addresses with auth=trust, and on a"
+                    + " non-loopback Raft address without mutual TLS. Anyone who can reach such a"
+                    + " port has full access, so use it only on a trusted network."),
     TLS(
             SettingType.TLS,
             "",
-            "Whether clients use TLS. off: they cannot. optional: they may. require: they must."
-                    + " Without it: require if tls_cert is set, else off."),
+            "TLS mode for client connections. off: plaintext only. optional: TLS or plaintext."
+                    + " require: TLS only. The default is require if tls_cert is set, and off"
+                    + " otherwise."),
     TLS_CERT(
             SettingType.PATH,
             "",
-            "PEM file with the node's certificate, followed by those between it and the root."),
+            "PEM file with the node's certificate, followed by any intermediate certificates."
+                    + " Requires tls_key."),
     TLS_KEY(
             SettingType.PATH,
             "",
-            "PEM file with the private key of tls_cert, PKCS#8, without a passphrase."),
+            "PEM file with the private key of tls_cert, in unencrypted PKCS#8 format."),
     TLS_CA(
             SettingType.PATH,
             "",
-            "PEM file with the certificates that sign those of clients and nodes. With it, nodes"
-                    + " talk to each other over TLS only."),
+            "PEM file with the CA certificates that verify the certificates of clients and nodes."
+                    + " If it is set, connections between nodes use mutual TLS. Requires tls_cert"
+                    + " and tls_key."),
     BLOCK_VALIDITY(
             SettingType.VALIDITY,
             "10000",
-            "Milliseconds for which a driver may hand out a block of a sequence with CACHE."
-                    + " ALTER, setval, DROP, REVOKE and OWNER TO of such a sequence wait as"
-                    + " long. The same on every node."),
+            "Lease time, in milliseconds, of a block of values that a driver caches for a sequence"
+                    + " with CACHE. ALTER, setval, DROP, REVOKE and OWNER TO on such a sequence"
+                    + " wait up to this long for leases to expire. Must be the same on every"
+                    + " node."),
     SLOW_CALL(
             SettingType.MILLIS,
             "1000",
-            "Milliseconds after which a call has a line in the log that says where its time went."
-                    + " 0 for none."),
+            "Calls that take longer than this many milliseconds are logged with a breakdown of"
+                    + " their time. 0 disables the slow call log."),
     CONFIG(
             SettingType.PATH,
             "",
-            "Properties file with these settings; not allowed inside such a file.");
+            "Properties file from which to read these settings. Options and environment variables"
+                    + " override the file. The file itself cannot set config.");
 
     /** First part of the name of every environment variable. */
     public static final String ENVIRONMENT_PREFIX = "NEXTVAL_";

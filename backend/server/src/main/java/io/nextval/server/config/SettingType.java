@@ -15,7 +15,7 @@ public enum SettingType {
             return NodeIds.check(text);
         }
     },
-    PATH("PATH", "a path of the file system") {
+    PATH("PATH", "a file system path") {
         @Override
         Object parse(String text) {
             if (text.isEmpty()) {
@@ -66,13 +66,13 @@ public enum SettingType {
             return text.isEmpty() ? text : NodeIds.check(text);
         }
     },
-    AUTH("WAY", "trust, scram or cert") {
+    AUTH("METHOD", "trust, scram or cert") {
         @Override
         Object parse(String text) {
             return choice(Auth.class, text);
         }
     },
-    TLS("WHEN", "off, optional or require") {
+    TLS("MODE", "off, optional or require") {
         @Override
         Object parse(String text) {
             return choice(TlsConfig.Mode.class, text);
@@ -82,7 +82,7 @@ public enum SettingType {
         @Override
         Object parse(String text) {
             if (!text.equals("true") && !text.equals("false")) {
-                throw new IllegalArgumentException("it is neither true nor false");
+                throw new IllegalArgumentException("the value is not a boolean");
             }
             return text.equals("true");
         }
@@ -96,13 +96,13 @@ public enum SettingType {
         Object parse(String text) {
             int bytes = text.getBytes(StandardCharsets.UTF_8).length;
             if (bytes == 0 || bytes > SqlLimits.IDENTIFIER_BYTES_MAX) {
-                throw new IllegalArgumentException("it is empty, or too long");
+                throw new IllegalArgumentException("the name is empty or too long");
             }
             if (text.equals("public") || text.equals("none") || text.startsWith("pg_")) {
                 throw new IllegalArgumentException("the name is reserved");
             }
             if (text.chars().anyMatch(Character::isISOControl)) {
-                throw new IllegalArgumentException("a control character is in it");
+                throw new IllegalArgumentException("the name contains a control character");
             }
             return text;
         }
@@ -147,11 +147,11 @@ public enum SettingType {
 
     private static long millis(String text, long least, long most) {
         if (!text.matches("[0-9]{1,6}")) {
-            throw new IllegalArgumentException("it is no number of milliseconds there");
+            throw new IllegalArgumentException("the value is not a valid number of milliseconds");
         }
         long millis = Long.parseLong(text);
         if (millis < least || millis > most) {
-            throw new IllegalArgumentException("it is too small or too large");
+            throw new IllegalArgumentException("the value is out of range");
         }
         return millis;
     }
@@ -162,6 +162,6 @@ public enum SettingType {
                 return constant;
             }
         }
-        throw new IllegalArgumentException("there is no such choice");
+        throw new IllegalArgumentException("the value is not recognized");
     }
 }

@@ -31,17 +31,17 @@ public record TlsConfig(Mode mode, @Nullable Path cert, @Nullable Path key, @Nul
     public TlsConfig {
         if ((cert == null) != (key == null)) {
             throw new IllegalArgumentException(
-                    "tls_cert and tls_key belong together: "
+                    "tls_cert and tls_key must be set together: "
                             + (cert == null ? "tls_cert" : "tls_key")
                             + " is missing");
         }
         if (ca != null && cert == null) {
             throw new IllegalArgumentException(
-                    "tls_ca does nothing without tls_cert and tls_key: set them, or leave it out");
+                    "tls_ca requires tls_cert and tls_key: set both, or remove tls_ca");
         }
         if (mode != Mode.OFF && cert == null) {
             throw new IllegalArgumentException(
-                    "a server with TLS needs its certificate: set tls_cert and tls_key");
+                    "TLS requires a server certificate: set tls_cert and tls_key");
         }
     }
 

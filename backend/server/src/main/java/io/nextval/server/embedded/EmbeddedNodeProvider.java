@@ -69,7 +69,7 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
         } catch (IOException e) {
             throw new StartupException(
                     StartupException.EXIT_DATA,
-                    "no temporary directory can be made: " + e.getMessage(),
+                    "cannot create a temporary directory: " + e.getMessage(),
                     e);
         }
     }
@@ -113,7 +113,7 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
             var unused = Parser.parse("CREATE SEQUENCE IF NOT EXISTS a");
             var unused2 = Parser.parse("SELECT nextval('a')");
         } catch (SqlException e) {
-            throw new IllegalStateException("the parser does not parse its own examples", e);
+            throw new IllegalStateException("cannot parse the warm-up statements", e);
         }
     }
 

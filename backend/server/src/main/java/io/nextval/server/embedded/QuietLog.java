@@ -55,7 +55,7 @@ final class QuietLog {
                         .invoke(null, name, level);
             }
         } catch (ReflectiveOperationException e) {
-            LoggerFactory.getLogger(QuietLog.class).debug("Log4j keeps its levels", e);
+            LoggerFactory.getLogger(QuietLog.class).debug("cannot set the Log4j levels", e);
         }
     }
 

@@ -96,7 +96,7 @@ final class FirstSuperuser implements AutoCloseable {
             users.forEach(this::announceIfOurs);
             return !users.isEmpty();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("the catalog does not answer; the first user is tried again", e);
+            LOG.debug("the catalog does not answer; retrying to create the first user", e);
             return false;
         }
     }
@@ -191,7 +191,7 @@ final class FirstSuperuser implements AutoCloseable {
                             + ", its password "
                             + made
                             + System.lineSeparator()
-                            + "It is shown this once. Change it with: ALTER USER "
+                            + "The password is shown only once. Change it with: ALTER USER "
                             + user.name()
                             + " PASSWORD '...'");
         }

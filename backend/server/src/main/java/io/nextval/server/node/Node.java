@@ -89,7 +89,7 @@ public final class Node implements AutoCloseable {
                 config,
                 password ->
                         LOG.warn(
-                                "the first user has a password that nobody was told; set"
+                                "the generated password of the first user cannot be shown; set"
                                         + " superuser_password_file"));
     }
 
@@ -262,7 +262,7 @@ public final class Node implements AutoCloseable {
         } else if (joined == null) {
             return CompletableFuture.completedFuture("this node has not joined its groups yet");
         } else if (needsUsers() && accounts.known().isEmpty()) {
-            return CompletableFuture.completedFuture("there is no user yet who could log in");
+            return CompletableFuture.completedFuture("the first user has not been created yet");
         }
         return check.apply(joined);
     }
@@ -271,7 +271,7 @@ public final class Node implements AutoCloseable {
         try {
             return problem(ClusterView::missing).get().isEmpty();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("readiness is never a failure", e);
+            throw new IllegalStateException("the readiness check failed unexpectedly", e);
         }
     }
 
@@ -313,7 +313,7 @@ public final class Node implements AutoCloseable {
             failure = reason;
         }
         LOG.atLevel(reason.exitCode() == StartupException.EXIT_OK ? Level.INFO : Level.ERROR)
-                .log("node {} stops: {}", config.id(), reason.getMessage());
+                .log("node {} is stopping: {}", config.id(), reason.getMessage());
         if (!config.embedded()) {
             ShutdownLogFilter.mute();
         }

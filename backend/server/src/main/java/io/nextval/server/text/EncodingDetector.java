@@ -27,15 +27,16 @@ record EncodingDetector(@Nullable Charset charset, int markBytes) {
     /** Files that hold text, but are none, by their first bytes in Latin-1; and the way to it. */
     private static final Map<String, String> PACKED =
             Map.of(
-                    "\u001f\u008b", "compressed by gzip; gunzip -k %s makes it plain text",
+                    "\u001f\u008b", "compressed with gzip; decompress it with gunzip -k %s",
                     "PK\u0003\u0004",
-                            "a zip file; unzip %s makes it plain text. If it is a spreadsheet, save it as CSV",
-                    "BZh", "compressed by bzip2; bunzip2 -k %s makes it plain text",
-                    "\u00fd7zXZ", "compressed by xz; unxz -k %s makes it plain text",
-                    "(\u00b5/\u00fd", "compressed by zstd; unzstd %s makes it plain text",
-                    "PGDMP", "an archive of pg_dump; pg_restore -f dump.sql %s makes it plain SQL",
+                            "a zip file; extract it with unzip %s. If it is a spreadsheet, save it"
+                                    + " as CSV",
+                    "BZh", "compressed with bzip2; decompress it with bunzip2 -k %s",
+                    "\u00fd7zXZ", "compressed with xz; decompress it with unxz -k %s",
+                    "(\u00b5/\u00fd", "compressed with zstd; decompress it with unzstd %s",
+                    "PGDMP", "a pg_dump archive; convert it to SQL with pg_restore -f dump.sql %s",
                     "toc.dat",
-                            "an archive of pg_dump; pg_restore -f dump.sql %s makes it plain SQL");
+                            "a pg_dump archive; convert it to SQL with pg_restore -f dump.sql %s");
 
     /** True if a few bytes may be the beginning of a mark. */
     static boolean mayBeMark(ByteBuffer bytes) {

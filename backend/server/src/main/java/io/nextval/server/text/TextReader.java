@@ -142,16 +142,17 @@ final class TextReader extends Reader {
                         + line
                         + String.format(
                                 Locale.ROOT,
-                                ": the byte %02X is no text in ",
+                                ": the byte %02X is not valid ",
                                 bytes.get(bytes.position()))
                         + charset.name();
         if (!charset.equals(StandardCharsets.UTF_8)) {
             return new UnreadableTextException(what + "; save the file as UTF-8");
         }
-        String option = mode == Mode.STRICT ? "" : ", or say --encoding windows-1252";
+        String option = mode == Mode.STRICT ? "" : ", or specify --encoding windows-1252";
         return new UnreadableTextException(
                 what
-                        + "; if the file is in windows-1252 (Latin-1) or another old encoding, save it"
+                        + "; if the file is in windows-1252 (Latin-1) or another legacy encoding,"
+                        + " save it"
                         + " as UTF-8"
                         + option);
     }

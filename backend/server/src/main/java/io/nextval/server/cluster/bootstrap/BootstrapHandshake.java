@@ -99,8 +99,8 @@ final class BootstrapHandshake {
             if (System.nanoTime() - reportAt > 0) {
                 LOG.atLevel(level)
                         .log(
-                                "the first start of a cluster needs all its nodes once; still"
-                                        + " waiting for {}",
+                                "all nodes must be running to bootstrap a cluster; still waiting"
+                                        + " for {}",
                                 String.join(" and ", missing));
                 level = Level.WARN;
                 reportAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -140,9 +140,9 @@ final class BootstrapHandshake {
     /** What is wrong with a peer of another list, if it is not this node that must stop. */
     private String refused(String where, PeerList theirs) {
         String difference =
-                "--peers must be the same on all nodes, here it is "
+                "--peers must be the same on all nodes: this node has "
                         + list
-                        + ", there it is "
+                        + ", the peer has "
                         + theirs.peers();
         if (theirs.agreed()) {
             throw new StartupException(
@@ -150,10 +150,9 @@ final class BootstrapHandshake {
                     where
                             + " belongs to another cluster; "
                             + difference
-                            + "; a node that is to come to a cluster which is there is started with"
-                            + " --join instead of --peers");
+                            + "; to join an existing cluster, use --join instead of --peers");
         }
-        return "which was given other peers (" + difference + ")";
+        return "which has a different peer list (" + difference + ")";
     }
 
     /** The cluster that all present make; a peer may be a moment ahead, and have formed it. */
@@ -173,7 +172,7 @@ final class BootstrapHandshake {
                                         + peer
                                         + " knows node "
                                         + config.id()
-                                        + " as a member that had a log");
+                                        + " as a member that had a Raft log");
                     }
                 });
         return cluster;

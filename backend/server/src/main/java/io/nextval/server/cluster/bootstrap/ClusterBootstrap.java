@@ -58,10 +58,9 @@ public final class ClusterBootstrap {
             throw new StartupException(
                     StartupException.EXIT_DATA,
                     directory.path()
-                            + " belongs to a cluster that "
+                            + " belongs to a cluster that never included "
                             + String.join(" and ", others)
-                            + " never were in; correct --peers or --data, or start them with --join"
-                            + " to let them come to it");
+                            + "; correct --peers or --data, or add those nodes with --join");
         }
         if (!identity.formed()) {
             return;

@@ -97,7 +97,7 @@ public final class ClusterJoin implements AutoCloseable {
                         waitsFor =
                                 "the "
                                         + node
-                                        + " says of the cluster:"
+                                        + " reports that the cluster is not ready:"
                                         + answer.substring(ControlRequestHandler.LATER.length());
                         return null;
                     }
@@ -123,7 +123,7 @@ public final class ClusterJoin implements AutoCloseable {
                 }
             }
             if (System.nanoTime() - reportAt > 0) {
-                LOG.warn("still waiting for the cluster to let this node in: {}", waitsFor);
+                LOG.warn("still waiting to join the cluster: {}", waitsFor);
                 reportAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             }
             try {
@@ -139,10 +139,10 @@ public final class ClusterJoin implements AutoCloseable {
     private static String refusedCertificate(String node, NodeRecord record) {
         return "the "
                 + node
-                + " refuses the certificate of this node. If the cluster's tls_ca has signed it, run"
-                + " ALTER CLUSTER ADD HOST '"
+                + " refuses the certificate of this node. If the cluster's tls_ca signed the"
+                + " certificate, run ALTER CLUSTER ADD HOST '"
                 + HostPort.parse(record.raftAddress()).host()
-                + "' there";
+                + "' on the cluster";
     }
 
     @Override

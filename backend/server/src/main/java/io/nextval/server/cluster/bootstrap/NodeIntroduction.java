@@ -60,7 +60,7 @@ public record NodeIntroduction(
                     groups,
                     NodeIdentity.peers(words[4]));
         } catch (RuntimeException e) {
-            throw new IOException("an answer that is no introduction of a node", e);
+            throw new IOException("malformed node introduction from a peer", e);
         }
     }
 }

@@ -153,7 +153,7 @@ final class PeerInquiry implements AutoCloseable {
                     clusters.put(place.getValue(), cluster);
                 }
             } catch (IOException | RuntimeException e) { // or the groups here are being opened
-                LOG.debug("{} is asked again", place.getKey(), e);
+                LOG.debug("{} did not answer; retrying", place.getKey(), e);
             }
         }
         foreign.searched(peer, clusters.size() == addresses.size() ? clusters : Map.of());

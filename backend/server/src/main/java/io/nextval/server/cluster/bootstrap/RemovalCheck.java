@@ -39,7 +39,7 @@ public final class RemovalCheck {
             return client.question(peer, ControlRequestHandler.removed(identity))
                     .equals(ControlRequestHandler.YES);
         } catch (IOException e) {
-            LOG.debug("{} does not say whether this node was removed", peer, e);
+            LOG.debug("cannot ask {} whether this node was removed", peer, e);
             return false;
         }
     }

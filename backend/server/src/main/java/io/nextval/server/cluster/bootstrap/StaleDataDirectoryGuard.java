@@ -208,7 +208,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         for (String line : answer.lines().toList()) {
             String objection = objection(opened, line.split(" ", -1));
             if (!objection.isEmpty()) {
-                refuse(objection + ", as " + PeerIds.node(peer) + " knows");
+                refuse(objection + ", according to " + PeerIds.node(peer));
                 return false;
             }
         }
@@ -232,7 +232,10 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         LogEnd had = new LogEnd(Long.parseLong(known[1]), Long.parseLong(known[2]));
         return has.reaches(had)
                 ? ""
-                : "a log in it ends at entry " + has.index() + ", and had entry " + had.index();
+                : "one of its Raft logs ends at entry "
+                        + has.index()
+                        + ", but had reached entry "
+                        + had.index();
     }
 
     /**
@@ -258,7 +261,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
                 refuse(objection);
             }
         } catch (RuntimeException e) {
-            LOG.debug("looked at the groups in vain", e);
+            LOG.debug("the check for a stale data directory failed; retrying", e);
         }
     }
 
@@ -268,9 +271,9 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
                 LostDirectoryMessages.of(
                         config,
                         identity.peers(),
-                        "is older than what node "
+                        "holds stale data of node "
                                 + identity.id()
-                                + " had, as a copy or a backup is ("
+                                + ", probably from a copy or a backup ("
                                 + why
                                 + ")");
         directory.refuse(identity, String.valueOf(reason.getMessage()));

@@ -67,7 +67,8 @@ public final class DataDirectory implements AutoCloseable {
                             + e.getClass().getSimpleName()
                             + ": "
                             + e.getMessage()
-                            + "); check that it is a directory and its owner and permissions",
+                            + "); check that it is a directory, and check its owner and"
+                            + " permissions",
                     e);
         }
     }

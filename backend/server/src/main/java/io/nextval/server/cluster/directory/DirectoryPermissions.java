@@ -47,8 +47,8 @@ final class DirectoryPermissions {
         }
         if (!isOurs(directory)) {
             LOG.warn(
-                    "other users may look into the data directory {}, which has files that are not"
-                            + " Nextval's; choose a directory of its own with --data",
+                    "the data directory {} is accessible to other users and contains unrelated"
+                            + " files; choose a dedicated directory with --data",
                     directory);
             return;
         }
@@ -56,7 +56,8 @@ final class DirectoryPermissions {
             view.setPermissions(OWNER);
         } catch (IOException e) {
             LOG.warn(
-                    "other users may look into the data directory {}: chmod 700 it ({})",
+                    "the data directory {} is accessible to other users, and its permissions"
+                            + " cannot be changed ({}); run chmod 700 on it",
                     directory,
                     e.toString());
         }

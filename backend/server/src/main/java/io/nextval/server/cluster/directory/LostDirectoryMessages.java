@@ -27,24 +27,25 @@ public final class LostDirectoryMessages {
                         .findFirst()
                         .map(address -> replacement(config, address))
                         .orElse(
-                                "If other nodes are left, replace this one; if none is, load a dump into"
-                                        + " a new cluster: docs/operating.md has both");
+                                "If other nodes remain, replace this node; otherwise restore a"
+                                        + " backup into a new cluster. See docs/operating.md");
         return new StartupException(
                 StartupException.EXIT_DATA,
                 "the data directory "
                         + config.data()
                         + " "
                         + what
-                        + "; serving from it could hand out numbers twice, and so could serving from"
-                        + " a copy or a backup of the directory. "
+                        + "; serving from it, or from a copy or a backup of it, could issue"
+                        + " numbers twice. "
                         + others);
     }
 
     private static String replacement(NodeConfig config, HostPort other) {
-        return "Replace the node. Tell the others, in SQL:\n"
+        return "Replace the node. Run this statement on another node:\n"
                 + "    ALTER CLUSTER REMOVE NODE "
                 + (config.id().contains("-") ? '"' + config.id() + '"' : config.id())
-                + "\nthen start it with an empty directory, and its other settings as before:\n"
+                + "\nThen start this node with an empty directory and its other settings"
+                + " unchanged:\n"
                 + "    nextval server --id "
                 + config.id()
                 + " --data NEW_DIRECTORY --raft "

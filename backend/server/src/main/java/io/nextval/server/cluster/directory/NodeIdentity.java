@@ -123,7 +123,8 @@ public record NodeIdentity(
                             + format
                             + "', this version reads format "
                             + FORMAT
-                            + "; is the directory Nextval's, and not written by a newer version?");
+                            + "; check that it is a Nextval data directory and that no newer"
+                            + " version wrote it");
         }
         try {
             return new NodeIdentity(
@@ -142,8 +143,8 @@ public record NodeIdentity(
                     file
                             + " cannot be read ("
                             + e.getMessage()
-                            + "); this node cannot come back, not even with a backup of its"
-                            + " directory: the others go on without it while they are a majority",
+                            + "); replace this node, and do not restore its directory from a"
+                            + " backup. The other nodes keep serving while they have a quorum",
                     e);
         }
     }

@@ -49,7 +49,7 @@ public final class PeerLogs {
                 lines.subList(1, lines.size()).forEach(this::read);
             }
         } catch (IOException e) {
-            LOG.info("{} cannot be read, and is not needed: {}", file, e.toString());
+            LOG.info("cannot read {}; continuing without it: {}", file, e.toString());
         }
     }
 
@@ -60,7 +60,7 @@ public final class PeerLogs {
             long term = Long.parseLong(words[2]);
             learn(words[0], group, new LogEnd(term, Long.parseLong(words[3])));
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            LOG.debug("{} has a line that was cut off: {}", file, line, e);
+            LOG.debug("{} has a truncated line: {}", file, line, e);
         }
     }
 
@@ -111,7 +111,7 @@ public final class PeerLogs {
                     StandardCopyOption.REPLACE_EXISTING);
             changed = false;
         } catch (IOException e) {
-            LOG.debug("{} cannot be written; a full disk stops the node by itself", file, e);
+            LOG.debug("cannot write {}; continuing without it", file, e);
         }
     }
 }

@@ -59,7 +59,7 @@ public final class StartCount {
     public String objection(long known) {
         long counts = starts;
         return known > counts
-                ? "it counts " + counts + " starts, and the cluster knows of " + known
+                ? "it records " + counts + " starts, but the cluster has recorded " + known
                 : "";
     }
 
@@ -94,7 +94,7 @@ public final class StartCount {
             told = true;
             return refusal.isEmpty() ? "" : "another copy of it was started as well";
         } catch (IOException e) {
-            LOG.debug("the catalog is told of this start again", e);
+            LOG.debug("cannot record this start in the catalog; retrying", e);
             tellNotBefore = System.nanoTime() + TELL_AGAIN_NANOS;
             return "";
         }

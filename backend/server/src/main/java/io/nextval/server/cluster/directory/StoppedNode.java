@@ -63,12 +63,14 @@ public final class StoppedNode implements AutoCloseable {
             if (directory.lostIdentity()) {
                 throw new StartupException(
                         StartupException.EXIT_DATA,
-                        data + " has lost " + IDENTITY + ", which says what its groups are");
+                        data + " has lost " + IDENTITY + ", which identifies its groups");
             }
             if (identity == null || !identity.formed()) {
                 throw new StartupException(
                         StartupException.EXIT_DATA,
-                        "the node of " + data + " was never part of a cluster that has formed");
+                        "the node of "
+                                + data
+                                + " never finished bootstrapping or joining a cluster");
             }
             return new StoppedNode(directory, identity, resumed);
         } catch (IOException e) {
@@ -236,8 +238,7 @@ public final class StoppedNode implements AutoCloseable {
                         + data
                         + " cannot be changed ("
                         + e
-                        + "); free or repair the"
-                        + " disk, then run the same command again",
+                        + "); free space or repair the disk, then run the same command again",
                 e);
     }
 

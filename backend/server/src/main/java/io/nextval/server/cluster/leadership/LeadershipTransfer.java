@@ -33,7 +33,7 @@ public final class LeadershipTransfer {
                     break;
                 }
                 if (raft.caughtUp(replica, heir) && raft.transfer(replica, heir)) {
-                    LOG.info("group {}: {} leads from here on", replica.group(), heir);
+                    LOG.info("group {}: transferred leadership to {}", replica.group(), heir);
                     break;
                 }
             }

@@ -95,7 +95,8 @@ public final class PartialPartition {
                     && !failedNanos.containsKey(node)
                     && raft.caughtUp(replica, node)) {
                 LOG.info(
-                        "group {}: this node does not hear the leaders of all groups; handing the lead to {}",
+                        "group {}: this node cannot reach the leader of every group; transferring"
+                                + " leadership to {}",
                         replica.group(),
                         node);
                 transferCandidates.declineUntil(System.nanoTime() + HOLD_OFF_NANOS);

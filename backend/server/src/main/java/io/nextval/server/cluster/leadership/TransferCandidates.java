@@ -126,7 +126,7 @@ public final class TransferCandidates {
                 return List.of(answer.get(ANSWER_MILLIS, TimeUnit.MILLISECONDS).split(" ", -1));
             }
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("{} does not say which groups it can lead", node, e);
+            LOG.debug("cannot ask {} which groups it can lead", node, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

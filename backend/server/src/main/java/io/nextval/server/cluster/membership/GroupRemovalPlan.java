@@ -51,11 +51,11 @@ final class GroupRemovalPlan {
             return new NodeRemovalPlan.Blocked(
                     "this node does not have " + name() + " yet", "Try again in a moment.");
         } else if (spare() < 0) {
-            NodeRemovalPlan.Blocked lost = blocked(" has no majority", now.voters(), false);
+            NodeRemovalPlan.Blocked lost = blocked(" has no quorum", now.voters(), false);
             return new NodeRemovalPlan.Blocked(lost.cause(), lost.remedy() + RECOVERY);
         } else if (!now.settled()) {
             return new NodeRemovalPlan.Blocked(
-                    name() + " is still changing its members",
+                    name() + " has a membership change in progress",
                     "Try again soon; if that does not help, start all nodes.");
         }
         for (int i = 0; i < STEPS_MAX; i++) {
@@ -65,11 +65,11 @@ final class GroupRemovalPlan {
             }
             now = next;
             if (spare() < 0) {
-                return blocked(" would have no majority without " + node, now.voters(), true);
+                return blocked(" would have no quorum without " + node, now.voters(), true);
             }
         }
         return now.voters().stream().map(PeerIds::node).anyMatch(node::equals)
-                ? blocked(" has no member but " + node, now.learners(), false)
+                ? blocked(" has no voter other than " + node, now.learners(), false)
                 : null;
     }
 
@@ -112,7 +112,7 @@ final class GroupRemovalPlan {
         List<String> members = now.voters().stream().map(PeerIds::node).toList();
         return name()
                 + ": "
-                + (leads ? node + " hands over the lead, " : "")
+                + (leads ? node + " transfers leadership, " : "")
                 + NodeNames.and(members)
                 + (members.size() == 1 ? " votes" : " vote");
     }

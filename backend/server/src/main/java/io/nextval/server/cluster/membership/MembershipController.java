@@ -134,7 +134,7 @@ public final class MembershipController implements AutoCloseable {
             find(believed, catalog.hasAppliedTerm());
             for (GroupReplica replica : raft.replicas()) {
                 if (replica.demoted()) {
-                    LOG.info("group {}: learning from here on", replica.group());
+                    LOG.info("group {}: this node is now a learner", replica.group());
                     raft.reopen(replica);
                 }
                 if (replica.leading()) {
@@ -155,7 +155,7 @@ public final class MembershipController implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
-            LOG.debug("a change of members is tried again", e);
+            LOG.debug("a membership change failed; retrying", e);
         }
     }
 
@@ -319,7 +319,7 @@ public final class MembershipController implements AutoCloseable {
                 }
             }
             LOG.info(
-                    "group {}: members {} and learners {} become {} and {}",
+                    "group {}: voters {} and learners {} become {} and {}",
                     replica.group(),
                     now.voters(),
                     now.learners(),

@@ -75,8 +75,8 @@ public sealed interface NodeRemovalPlan {
         }
         lines.add(
                 answers
-                        ? "  then its process ends by itself"
-                        : "  if it is ever started again, it ends at once");
+                        ? "  then its process exits"
+                        : "  if it is started again, it exits immediately");
         lines.add(
                 switch (spare) {
                     case 0 -> "After that no other node may fail before a new one has joined.";
@@ -100,13 +100,13 @@ public sealed interface NodeRemovalPlan {
                     "The nodes are " + NodeNames.and(ids) + ".");
         } else if (others.isEmpty()) {
             return new Blocked(
-                    node + " is the only node", "Have another one join before this one leaves.");
+                    node + " is the only node", "Add another node before you remove this one.");
         }
         for (KnownNode other : others) {
             if (other.leaving()) {
                 return new Blocked(
-                        other.record().id() + " is leaving, and only one node can at a time",
-                        "Wait until SHOW NODES does not list it any more.");
+                        other.record().id() + " is leaving, and only one node can leave at a time",
+                        "Wait until SHOW NODES no longer lists it.");
             }
         }
         return null;

@@ -81,7 +81,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         try {
             if (catalog.leading()) {
                 while (step()) {
-                    LOG.trace("a step further");
+                    LOG.trace("completed a step of a task");
                 }
                 answerLeftOver();
             } else {
@@ -91,7 +91,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
                 waiting.values().removeIf(CompletableFuture::isDone);
             }
         } catch (RuntimeException | Error e) {
-            LOG.warn("the work on a task failed and is tried again", e);
+            LOG.warn("a step of a cross-group transaction failed; retrying", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -148,7 +148,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
                 answers.add(answer.get(STEP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
             }
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("a group does not answer a step", e);
+            LOG.debug("a group did not answer a step of a task", e);
             return List.of();
         }
         return answers;

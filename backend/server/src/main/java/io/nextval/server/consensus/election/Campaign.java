@@ -78,11 +78,16 @@ final class Campaign {
                         try {
                             stand(server, group, leader, fate);
                         } catch (IOException e) {
-                            LOG.debug("{}: no election though {} {}", group, leader, fate, e);
+                            LOG.debug(
+                                    "{}: cannot start an election although leader {} {}",
+                                    group,
+                                    leader,
+                                    fate,
+                                    e);
                         }
                     });
         } catch (RejectedExecutionException e) {
-            LOG.debug("too busy to stand for election", e);
+            LOG.debug("too busy to start an election", e);
         }
     }
 
@@ -91,7 +96,7 @@ final class Campaign {
         RaftServer.Division member = server.getDivision(group);
         TermIndex last = member.getRaftLog().getLastEntryTermIndex();
         if (last != null && follows(member, leader)) {
-            LOG.info("{}: {} {}, standing for election", group, leader, fate);
+            LOG.info("{}: leader {} {}; starting an election", group, leader, fate);
             var unused = server.startLeaderElection(request(group, leader, server.getId(), last));
         }
     }

@@ -51,7 +51,7 @@ public final class CheckQuorum {
                         return 0;
                     }
                     if (looks == 1) {
-                        stepDown.begin(group, "no majority answers", List.of());
+                        stepDown.begin(group, "no quorum responds", List.of());
                     }
                     return looks + 1;
                 });

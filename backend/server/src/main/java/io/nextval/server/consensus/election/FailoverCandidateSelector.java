@@ -211,7 +211,7 @@ public final class FailoverCandidateSelector {
                 return;
             }
             done = true;
-            Campaign.stand(server, group, leader, "has ended", blocking);
+            Campaign.stand(server, group, leader, "has exited", blocking);
         }
     }
 }

@@ -152,7 +152,7 @@ public final class LeaderExitDetector {
                         }
                     });
         } catch (RejectedExecutionException e) {
-            LOG.debug("too busy to look for a lost leader", e);
+            LOG.debug("too busy to check whether the leader has exited", e);
         }
     }
 

@@ -195,7 +195,7 @@ public final class LeaderSilenceDetector {
 
                                 @Override
                                 public void failed(IOException cause) {
-                                    LOG.debug("{} does not say if it would vote", voter, cause);
+                                    LOG.debug("the pre-vote request to {} failed", voter, cause);
                                 }
                             });
         }

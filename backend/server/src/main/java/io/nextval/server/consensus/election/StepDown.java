@@ -57,7 +57,7 @@ public final class StepDown {
         if (!underWay.add(group)) {
             return;
         }
-        LOG.info("{}: {}, giving up the lead", group, reason);
+        LOG.info("{}: {}; stepping down as leader", group, reason);
         try {
             threads.execute(() -> run(group, successors));
         } catch (RejectedExecutionException e) {
@@ -78,7 +78,7 @@ public final class StepDown {
                                     LIMIT_MILLIS));
             startElection(group, successors);
         } catch (IOException e) {
-            LOG.debug("{}: the lead was not passed on", group, e);
+            LOG.debug("{}: leadership was not transferred", group, e);
         } finally {
             underWay.remove(group);
         }

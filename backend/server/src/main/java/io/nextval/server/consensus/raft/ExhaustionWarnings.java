@@ -25,7 +25,8 @@ final class ExhaustionWarnings {
     static final int LINES_PER_HOUR = 20;
 
     private static final String OTHERS =
-            ". For an hour, no other sequence of this group is named here: SELECT name, ends_in"
+            ". Further warnings for this group are suppressed for up to an hour; to list the"
+                    + " sequences, run: SELECT name, ends_in"
                     + " FROM nextval.sequences ORDER BY percent_used DESC LIMIT 20";
 
     private static final HexFormat HEX = HexFormat.of();
@@ -72,7 +73,7 @@ final class ExhaustionWarnings {
                 + " are left"
                 + (time == null || time.equals(TimeLeft.ENDED)
                         ? ""
-                        : ", for " + time + " at the present rate")
+                        : ", for " + time + " at the current rate")
                 + ". "
                 + wayOn(definition, "ALTER SEQUENCE " + name);
     }
@@ -83,12 +84,12 @@ final class ExhaustionWarnings {
         DataType type = definition.dataType();
         boolean atEndOfType =
                 up ? definition.maxValue() == type.max() : definition.minValue() == type.min();
-        String again = "to begin again at the other end: " + alter + " CYCLE";
+        String again = "to wrap around: " + alter + " CYCLE";
         if (!atEndOfType) {
             String bound = up ? " MAXVALUE " + type.max() : " MINVALUE " + type.min();
-            return "To go on: " + alter + bound + "; " + again;
+            return "To extend it: " + alter + bound + "; " + again;
         } else if (type != DataType.BIGINT) {
-            return "To go on: " + alter + " AS bigint; " + again;
+            return "To extend it: " + alter + " AS bigint; " + again;
         }
         return "T" + again.substring(1);
     }

@@ -218,7 +218,7 @@ public final class GroupReplica implements AutoCloseable {
         RaftServer.Division d = division;
         return d == null
                 ? CompletableFuture.failedFuture(
-                        new GroupUnavailableException(group, "does not exist here yet"))
+                        new GroupUnavailableException(group, "does not exist on this node yet"))
                 : link.send(command, voters());
     }
 
@@ -311,7 +311,7 @@ public final class GroupReplica implements AutoCloseable {
         if (d != null && !leading() && PeerRpcType.disk(d.getRaftServer()).stalled()) {
             return CompletableFuture.failedFuture(
                     new GroupUnavailableException(
-                            group, "is not served here: the disk is overdue"));
+                            group, "is unavailable on this node: an fsync is overdue"));
         }
         return reads.read(reader);
     }
@@ -496,7 +496,7 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     void lead(long stateTimeMillis) {
-        LOG.info("group {}: leading", group);
+        LOG.info("group {}: became leader", group);
         leadingSinceNanos = System.nanoTime();
         stampIfReadable(state());
         proposer.lead(stateTimeMillis);
@@ -516,7 +516,7 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     void follow() {
-        LOG.info("group {}: not leading any more", group);
+        LOG.info("group {}: no longer leader", group);
         proposer.follow();
     }
 
@@ -569,7 +569,7 @@ public final class GroupReplica implements AutoCloseable {
                                 }
                             });
         } catch (IOException | RuntimeException e) {
-            LOG.debug("group {}: the log took no entry", group, e);
+            LOG.debug("group {}: cannot append an entry to the log", group, e);
             failed(callId, batch);
         }
     }

@@ -275,7 +275,7 @@ final class GroupStateMachine extends BaseStateMachine {
             stop(entry, e, "; start this node with the newer version that wrote it");
             throw e;
         } catch (RuntimeException e) {
-            LOG.error("group {}: an error in Nextval", group, e);
+            LOG.error("group {}: internal error", group, e);
             stop(entry, e, "");
             throw e;
         }
@@ -410,8 +410,8 @@ final class GroupStateMachine extends BaseStateMachine {
         } catch (IOException e) {
             saveNotBefore = System.nanoTime() + SAVE_AGAIN_NANOS;
             LOG.error(
-                    "group {}: no snapshot can be saved ({}), so its log grows; free or repair the"
-                            + " disk",
+                    "group {}: cannot save a snapshot ({}), so the log keeps growing; free space"
+                            + " or repair the disk",
                     group,
                     e.toString());
         } finally {
@@ -446,7 +446,7 @@ final class GroupStateMachine extends BaseStateMachine {
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
         try {
             if (!ReceivedConfiguration.isSaved(snapshots.logDirectory(), index)) {
-                throw new IOException("the file of its members was not saved");
+                throw new IOException("the Raft configuration file was not saved");
             }
         } catch (IOException e) {
             configurationUnsaved = true;
@@ -481,7 +481,7 @@ final class GroupStateMachine extends BaseStateMachine {
                                 + group
                                 + " cannot be written ("
                                 + RaftNode.rootMessage(cause)
-                                + "); free or repair the disk, then start this node again",
+                                + "); free space or repair the disk, then restart this node",
                         cause));
     }
 }

@@ -33,7 +33,7 @@ final class InternalProposal implements Proposal {
     @Override
     public void notLeader() {
         answer.completeExceptionally(
-                new GroupUnavailableException(group, "is not led by this node any more"));
+                new GroupUnavailableException(group, "is no longer led by this node"));
     }
 
     @Override

@@ -130,7 +130,7 @@ final class LeaderLink implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             answer.completeExceptionally(
                     new GroupUnavailableException(
-                            group, "has no leader that answers: " + e.getMessage()));
+                            group, "has no reachable leader: " + e.getMessage()));
         }
     }
 

@@ -110,9 +110,9 @@ final class LinearizableReads {
     private GroupUnavailableException late() {
         return new GroupUnavailableException(
                 group,
-                "gave no answer within "
+                "did not answer within "
                         + TIMEOUT_MILLIS / 1000
-                        + " s; has it a majority of its members?");
+                        + " s; check that a quorum of its voters is running");
     }
 
     private boolean add(Read<?> read) {

@@ -173,8 +173,9 @@ public final class RaftNode implements AutoCloseable {
                             + directory
                             + " cannot be opened: "
                             + rootMessage(e)
-                            + "; if its disk lost data, this node cannot come back, not even with"
-                            + " a backup: the others go on without it while they are a majority",
+                            + "; if the disk lost data, replace this node, and do not restore its"
+                            + " directory from a backup. The other nodes keep serving while they"
+                            + " have a quorum",
                     e);
         }
     }
@@ -191,7 +192,7 @@ public final class RaftNode implements AutoCloseable {
                             + directory
                             + " cannot be written ("
                             + rootMessage(e)
-                            + "); free or repair the disk, then start this node again",
+                            + "); free space or repair the disk, then restart this node",
                     e);
         }
     }
@@ -310,8 +311,9 @@ public final class RaftNode implements AutoCloseable {
                 fatal.accept(
                         new StartupException(
                                 StartupException.EXIT_DATA,
-                                "group %d cannot be opened again as a learner (%s); check the disk, then start this node again"
-                                        .formatted(replica.group(), rootMessage(e)),
+                                "group %d cannot be reopened as a learner (%s); check the disk,"
+                                        + " then restart this node"
+                                                .formatted(replica.group(), rootMessage(e)),
                                 e));
             }
         }
@@ -423,7 +425,7 @@ public final class RaftNode implements AutoCloseable {
             return reply.isSuccess();
         } catch (IOException e) {
             LOG.info(
-                    "group {}: {} did not take the lead: {}",
+                    "group {}: the leadership transfer to {} failed: {}",
                     replica.group(),
                     target,
                     e.toString());
@@ -474,7 +476,10 @@ public final class RaftNode implements AutoCloseable {
                             TRANSFER_TIMEOUT_MILLIS));
         } catch (IOException e) {
             // It takes longer, or comes later; one that fails is an error of the state machine.
-            LOG.info("group {}: no snapshot was taken yet: {}", replica.group(), e.toString());
+            LOG.info(
+                    "group {}: the requested snapshot has not completed: {}",
+                    replica.group(),
+                    e.toString());
         }
     }
 
@@ -510,7 +515,7 @@ public final class RaftNode implements AutoCloseable {
         GroupReplica replica = byId.get(id);
         if (replica == null) {
             throw new IllegalStateException(
-                    "the directory of group " + id + " is of another cluster");
+                    "the directory of group " + id + " belongs to another cluster");
         }
         return replica;
     }
@@ -543,7 +548,7 @@ public final class RaftNode implements AutoCloseable {
         saver.shutdown();
         try {
             if (!saver.awaitTermination(10, TimeUnit.SECONDS)) {
-                LOG.warn("a snapshot was still being written; the one before it stays in force");
+                LOG.warn("a snapshot was still being written; the previous snapshot remains valid");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -85,7 +85,8 @@ record SegmentScan(int entries, int bytes, long lastTerm, boolean torn) {
                         + file
                         + " is corrupt at byte "
                         + at
-                        + "; replace this node, or load a dump into a new cluster if it is the only one");
+                        + "; replace this node, or, if it is the only node, restore a backup into"
+                        + " a new cluster");
     }
 
     private static boolean isTorn(byte[] log, int at) {

@@ -226,7 +226,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         File file = info.getFile().getPath().toFile();
         MD5Hash digest = info.getFile().getFileDigest();
         if (digest == null) {
-            throw new IOException("the snapshot " + file + " has no checksum file beside it");
+            throw new IOException("the snapshot " + file + " has no checksum file");
         }
         ByteBuffer snapshot = contents(file.toPath());
         MD5Hash found = digest(snapshot.duplicate());
@@ -236,7 +236,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
                             + file
                             + " is damaged: its MD5 checksum is "
                             + found
-                            + ", but the file beside it says "
+                            + ", but its checksum file contains "
                             + digest);
         }
         return new Loaded(GroupState.restore(snapshot), info.getTermIndex());

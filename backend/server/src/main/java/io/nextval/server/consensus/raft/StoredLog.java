@@ -160,8 +160,8 @@ final class StoredLog {
 
     private static void cut(Path file, int bytes) throws IOException {
         LOG.warn(
-                "{} ends with an entry that was never written whole, as after a power loss; it was"
-                        + " not acknowledged, and the file is truncated before it, at byte {}",
+                "{} ends with a partially written entry, probably from a power loss; the entry was"
+                        + " never acknowledged, so the file is truncated at byte {}",
                 file,
                 bytes);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

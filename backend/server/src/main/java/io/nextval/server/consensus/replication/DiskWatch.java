@@ -95,7 +95,7 @@ public final class DiskWatch {
 
     /** The answer to a peer's call that needs the disk while it is stalled. */
     static IOException refusal() {
-        return new IOException("the disk of this node is overdue");
+        return new IOException("an fsync on the disk of this node is overdue");
     }
 
     void start() {
@@ -127,7 +127,7 @@ public final class DiskWatch {
                         path
                                 + " cannot be written ("
                                 + cause.getMessage()
-                                + "); free or repair the disk, then start this node again",
+                                + "); free space or repair the disk, then restart this node",
                         cause));
     }
 
@@ -147,11 +147,11 @@ public final class DiskWatch {
             overdue = true;
             LOG.warn(
                     "an fsync in {} is overdue; this node leaves its groups to the other nodes"
-                            + " until the disk answers. Check the disk",
+                            + " until the disk responds. Check the disk",
                     directory);
         } else if (overdue && timely && waitTicks <= FSYNC_TICKS_MAX) {
             overdue = false;
-            LOG.info("the disk answers again");
+            LOG.info("the disk responds again");
         }
         idleTicks = logFlushed.getAndSet(false) || running ? 0 : idleTicks + 1;
         boolean due =

@@ -268,7 +268,8 @@ public final class IncomingEntries {
                                         + FailingAppends.SECONDS_MAX
                                         + " seconds ("
                                         + JavaUtils.unwrapCompletionException(failure).getMessage()
-                                        + "); start this node again, and replace it if the error returns",
+                                        + "); restart this node, and replace it if the error"
+                                        + " recurs",
                                 failure));
             }
             return refuseSlowly(failure);

@@ -258,7 +258,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                         }
                     });
         } catch (RejectedExecutionException e) {
-            reply.completeExceptionally(new IOException("too many calls wait", e));
+            reply.completeExceptionally(new IOException("too many queued calls", e));
         }
         return reply;
     }

@@ -78,7 +78,7 @@ final class PeerService implements RaftServerRpc {
 
     /** At most two a group are busy. Not with the others, whose calls may wait for this one. */
     private final ExecutorService waiting =
-            Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term", true));
+            Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term-change", true));
 
     private final Map<RaftPeerId, RaftPeer> peers = new ConcurrentHashMap<>();
     private final Map<RaftPeerId, PeerConnection> connections = new ConcurrentHashMap<>();
@@ -168,7 +168,7 @@ final class PeerService implements RaftServerRpc {
                             TimeUnit.MILLISECONDS);
             disk.start();
         } catch (RuntimeException e) {
-            throw new IOException(port.address() + " cannot be listened to", e);
+            throw new IOException("cannot listen on " + port.address(), e);
         }
     }
 
@@ -283,7 +283,7 @@ final class PeerService implements RaftServerRpc {
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         if (disk.stalled()) {
-            throw new IOException("this node does not stand for election: its disk is overdue");
+            throw new IOException("this node cannot campaign: an fsync is overdue");
         }
         DurableVotes.force(server, request, disk);
         RequestVoteReplyProto reply =
@@ -332,7 +332,10 @@ final class PeerService implements RaftServerRpc {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException(peer.toStringUtf8() + " has not told what it knows yet", e);
+            throw new IOException(
+                    peer.toStringUtf8()
+                            + " has not answered the check for a stale data directory yet",
+                    e);
         }
     }
 
@@ -353,7 +356,7 @@ final class PeerService implements RaftServerRpc {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("the event loop of the Raft port does not end", e);
+            throw new IOException("the event loop of the Raft port did not terminate", e);
         }
     }
 }

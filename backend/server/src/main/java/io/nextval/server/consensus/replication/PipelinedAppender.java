@@ -352,10 +352,7 @@ final class PipelinedAppender extends LogAppenderBase {
         } catch (IOException | RuntimeException e) {
             snapshotNotBefore = System.nanoTime() + SNAPSHOT_RETRY_NANOS;
             LOG.atLevel(gate.opens("snapshot") ? Level.WARN : Level.DEBUG)
-                    .log(
-                            "{}: the snapshot could not be sent and is tried again: {}",
-                            this,
-                            e.toString());
+                    .log("{}: cannot send the snapshot; retrying: {}", this, e.toString());
             return;
         }
         if (reply != null) {

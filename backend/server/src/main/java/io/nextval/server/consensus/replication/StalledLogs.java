@@ -102,7 +102,7 @@ final class StalledLogs {
         progress.overtakenLooks = successors.isEmpty() ? 0 : progress.overtakenLooks + 1;
         if (progress.overtakenLooks >= OVERTAKEN_LOOKS_MIN && disk.stalled()) {
             progress.overtakenLooks = 0;
-            stepDown.begin(member.getMemberId().getGroupId(), "the disk is overdue", successors);
+            stepDown.begin(member.getMemberId().getGroupId(), "an fsync is overdue", successors);
         }
         return false;
     }

@@ -166,7 +166,7 @@ public final class PeerConnection implements AutoCloseable {
                     Channel open = channel;
                     if (open != null && !waiting.isEmpty()) {
                         LOG.atLevel(gate.opens("reset") ? Level.INFO : Level.DEBUG)
-                                .log("connection to {} is given up: {}", name, why);
+                                .log("closing the connection to {}: {}", name, why);
                         var unused = open.close();
                     }
                 });
@@ -177,7 +177,7 @@ public final class PeerConnection implements AutoCloseable {
         loop.execute(
                 () -> {
                     address = moved;
-                    broken(new IOException(name + " has moved"));
+                    broken(new IOException(name + " has changed its address"));
                 });
     }
 
@@ -186,7 +186,7 @@ public final class PeerConnection implements AutoCloseable {
         loop.execute(
                 () -> {
                     closed = true;
-                    broken(new IOException("this node stops"));
+                    broken(new IOException("this node is stopping"));
                 });
     }
 
@@ -275,8 +275,8 @@ public final class PeerConnection implements AutoCloseable {
         }
         leaveAlone();
         String why = TlsFailures.describe(failure);
-        log("no TLS with node {} at {}: {}", failure);
-        broken(new IOException(name + ": no TLS: " + why, failure));
+        log("the TLS handshake with node {} at {} failed: {}", failure);
+        broken(new IOException(name + ": TLS failed: " + why, failure));
     }
 
     private void begin(Channel open) {
@@ -349,7 +349,7 @@ public final class PeerConnection implements AutoCloseable {
                 if (!answered && tls.mutualBetweenNodes()) {
                     leaveAlone(); // with TLS 1.3 a refusal comes when all seems well
                 }
-                broken(new IOException("the connection to " + name + " ended"));
+                broken(new IOException("the connection to " + name + " was closed"));
             }
         }
 
@@ -358,11 +358,11 @@ public final class PeerConnection implements AutoCloseable {
             LOG.debug("connection to {}", name, cause);
             if (context.channel() == channel && cause.getCause() instanceof SSLException refusal) {
                 String why = TlsFailures.describe(refusal);
-                log("TLS with node {} at {} ended: {}", refusal);
+                log("the TLS connection to node {} at {} failed: {}", refusal);
                 if (!answered) {
                     leaveAlone();
                 }
-                broken(new IOException(name + ": no TLS: " + why, refusal));
+                broken(new IOException(name + ": TLS failed: " + why, refusal));
             }
             var unused = context.close();
         }

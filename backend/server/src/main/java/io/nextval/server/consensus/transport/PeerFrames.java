@@ -53,7 +53,7 @@ public final class PeerFrames {
             coded.flush();
         } catch (IOException e) {
             out.release();
-            throw new IllegalStateException("a message does not fit into its own size", e);
+            throw new IllegalStateException("a message is larger than its serialized size", e);
         }
         return out.writerIndex(out.writerIndex() + size);
     }
@@ -69,7 +69,7 @@ public final class PeerFrames {
     private static ByteBuf header(ByteBufAllocator buffers, int call, long number, int size) {
         if (size > FRAME_BYTES_MAX - LENGTH_BYTES - HEADER_BYTES) {
             throw new IllegalArgumentException(
-                    "a message of " + size + " bytes exceeds the limit of a frame");
+                    "a message of " + size + " bytes exceeds the maximum frame size");
         }
         return buffers.directBuffer(LENGTH_BYTES + HEADER_BYTES + size)
                 .writeInt(HEADER_BYTES + size)

@@ -21,7 +21,7 @@ public record PeerList(boolean agreed, String peers) {
     static PeerList parse(String text) throws IOException {
         Matcher words = WORDS.matcher(text);
         if (!words.matches()) {
-            throw new IOException("an answer that is no list of peers");
+            throw new IOException("malformed peer list from a peer");
         }
         return new PeerList(words.group(1).equals("agreed"), words.group(2));
     }

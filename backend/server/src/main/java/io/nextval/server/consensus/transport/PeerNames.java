@@ -59,9 +59,7 @@ final class PeerNames extends AddressResolverGroup<InetSocketAddress> {
                                     } else {
                                         promise.tryFailure(
                                                 new UnknownHostException(
-                                                        "no address of host "
-                                                                + host
-                                                                + " was found"));
+                                                        "host " + host + " cannot be resolved"));
                                     }
                                 },
                                 loop); // which drops it in silence if it has ended meanwhile

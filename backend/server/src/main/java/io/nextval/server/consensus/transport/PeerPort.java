@@ -86,7 +86,7 @@ public final class PeerPort implements AutoCloseable {
     public String answer(String question) throws IOException {
         UnaryOperator<String> function = answerer;
         if (function == null) {
-            throw new IOException("this node answers no questions yet");
+            throw new IOException("this node does not accept control requests yet");
         }
         return function.apply(question);
     }

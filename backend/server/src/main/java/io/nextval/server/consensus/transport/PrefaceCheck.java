@@ -22,13 +22,13 @@ public final class PrefaceCheck extends ByteToMessageDecoder {
             if (in.getByte(in.readerIndex() + i) != PeerFrames.PREFACE[i]) {
                 if (in.getByte(in.readerIndex()) == TLS_HANDSHAKE && i == 0) {
                     LOG.warn(
-                            "{} speaks TLS at the Raft port, but this node does not; all nodes"
-                                    + " need tls_cert, tls_key and tls_ca, or none",
+                            "{} uses TLS on the Raft port, but this node does not; set tls_cert,"
+                                    + " tls_key and tls_ca on all nodes or on none",
                             context.channel().remoteAddress());
                 } else {
                     LOG.warn(
-                            "{} does not speak the protocol between nodes: is it a client on the"
-                                    + " Raft port, or a node of another version?",
+                            "{} does not use the peer protocol; it may be a client that connected"
+                                    + " to the Raft port, or a node of an incompatible version",
                             context.channel().remoteAddress());
                 }
                 in.skipBytes(in.readableBytes());
