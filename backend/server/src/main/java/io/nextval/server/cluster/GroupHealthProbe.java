@@ -9,13 +9,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether one group answers this node through its log: only with a leader that this node reaches,
- * that has a majority, and whose entries this node has applied. However many ask, one entry is
- * under way, and an answer counts for a moment; none is sent while this node knows that there would
- * be no answer. Any thread.
+ * Checks with a linearizable read that a group serves this node. The read succeeds only if this
+ * node reaches the leader, the leader has a quorum, and this node has applied its entries. Called
+ * by {@link Readiness}; thread-safe.
+ *
+ * <p>Concurrent callers share one read, and a success is cached briefly. No read is sent while it
+ * is certain to fail.
  */
 final class GroupHealthProbe {
-    /** An orchestrator that probes waits for a second by default. */
+    /** Below the default probe timeout of container orchestrators, which is one second. */
     private static final long ANSWER_MILLIS = 700;
 
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -39,7 +41,7 @@ final class GroupHealthProbe {
         return !replica.leader().isEmpty();
     }
 
-    /** What is missing, empty if the group serves; known soon, and never a failure. */
+    /** Returns the problem, or an empty string if the group is healthy. Never fails or hangs. */
     CompletableFuture<String> missing() {
         if (!hasLeader()) {
             return CompletableFuture.completedFuture(name() + " has no leader");
@@ -48,13 +50,13 @@ final class GroupHealthProbe {
         } else if (replica.leading() && !hasSlots(replica.state())) {
             return CompletableFuture.completedFuture(name() + " has no slots yet");
         }
-        return beat().thenApply(slots -> slots ? "" : name() + " has no slots yet")
+        return probe().thenApply(slots -> slots ? "" : name() + " has no slots yet")
                 .completeOnTimeout(
                         name() + " does not answer", ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(unanswered -> name() + " does not answer");
     }
 
-    private synchronized CompletableFuture<Boolean> beat() {
+    private synchronized CompletableFuture<Boolean> probe() {
         CompletableFuture<Boolean> known = latest;
         if (known != null && (!known.isDone() || isFresh(known))) {
             return known;

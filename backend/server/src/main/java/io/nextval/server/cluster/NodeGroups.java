@@ -51,7 +51,7 @@ public final class NodeGroups implements AutoCloseable {
     private volatile @Nullable NodeIdentity identity;
     private final ServerTls tls;
     private final Consumer<StartupException> fatal;
-    private volatile @Nullable StaleDataDirectoryGuard age;
+    private volatile @Nullable StaleDataDirectoryGuard staleGuard;
     private @Nullable RaftNode raft;
     private volatile @Nullable MembershipController membership;
     private final PeerStatusExchange others;
@@ -153,11 +153,11 @@ public final class NodeGroups implements AutoCloseable {
                         http.toString());
         if (known == null && !config.join().isEmpty()) {
             try (ClusterJoin cluster = new ClusterJoin(config.join(), tls, stopped)) {
-                known = found(cluster.find(record));
+                known = saveIdentity(cluster.find(record));
             }
         }
         if (known != null && known.formed()) {
-            age = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
+            staleGuard = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
         }
         RaftNode opened = open(known);
         raft = opened;
@@ -168,10 +168,10 @@ public final class NodeGroups implements AutoCloseable {
                 new ControlRequestHandler(
                         () -> nodeIntroduction(incarnation),
                         opened.replicas(),
-                        this::remembered,
+                        this::answerStaleCheck,
                         others::answer));
         if (known == null) {
-            known = found(ClusterBootstrap.find(opened, port, config, directory, stopped));
+            known = saveIdentity(ClusterBootstrap.find(opened, port, config, directory, stopped));
             opened.belongTo(known.clusterId(), known.groups());
         }
         if (!known.formed()) {
@@ -179,17 +179,17 @@ public final class NodeGroups implements AutoCloseable {
             if (known.joined()) {
                 admit(known, record, stopped);
             }
-            known = found(known.withFormed());
+            known = saveIdentity(known.withFormed());
             LOG.info(
                     "{} cluster {} as node {}",
                     known.joined() ? "joined" : "formed",
                     known.clusterId(),
                     known.id());
         }
-        if (age == null) {
-            age = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
+        if (staleGuard == null) {
+            staleGuard = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
         }
-        age.check(opened);
+        staleGuard.check(opened);
         NodeIdentity belongs = known;
         membership = new MembershipController(opened, tls, belongs, directory, others, fatal);
         maintenance =
@@ -228,16 +228,16 @@ public final class NodeGroups implements AutoCloseable {
         }
     }
 
-    /** Keeps what this node has become, so that it is the same after a crash. */
-    private NodeIdentity found(@Nullable NodeIdentity who) {
-        if (who == null) {
+    /** Persists the node's identity, so that it survives a crash. */
+    private NodeIdentity saveIdentity(@Nullable NodeIdentity established) {
+        if (established == null) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
                     "stopped before this node belonged to a cluster");
         }
-        directory.save(who);
-        identity = who;
-        return who;
+        directory.save(established);
+        identity = established;
+        return established;
     }
 
     private RaftNode open(@Nullable NodeIdentity known) {
@@ -289,18 +289,18 @@ public final class NodeGroups implements AutoCloseable {
         return nodes;
     }
 
-    private String remembered(String question) {
-        StaleDataDirectoryGuard memory = age;
-        return memory == null ? ControlRequestHandler.LATER : memory.answer(question);
+    private String answerStaleCheck(String question) {
+        StaleDataDirectoryGuard guard = staleGuard;
+        return guard == null ? ControlRequestHandler.LATER : guard.answer(question);
     }
 
-    /** Has others lead what this node leads, before it stops; see {@link LeadershipTransfer}. */
-    public void handOver() {
+    /** Transfers this node's leaderships before it stops; see {@link LeadershipTransfer}. */
+    public void transferLeaderships() {
         MembershipController running = membership;
         if (running != null && maintenance != null && raft != null) {
             running.close();
             maintenance.close();
-            LeadershipTransfer.of(raft, config.id());
+            LeadershipTransfer.transferAll(raft, config.id());
         }
     }
 
@@ -317,8 +317,8 @@ public final class NodeGroups implements AutoCloseable {
         if (maintenance != null) {
             maintenance.close();
         }
-        if (age != null) {
-            age.close();
+        if (staleGuard != null) {
+            staleGuard.close();
         }
         if (raft != null) {
             raft.close();

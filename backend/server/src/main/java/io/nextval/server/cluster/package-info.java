@@ -1,19 +1,14 @@
 /**
- * The cluster as one node sees it. {@code NodeGroups} goes from the locked data directory to
- * running groups: {@code ClusterBootstrap} creates them at the first start of a cluster, {@code
- * ClusterJoin} has a node come to one that is there. Then {@code MaintenanceLoop} keeps the groups
- * led and known, {@code Members} has the right nodes vote in them, {@code
- * TwoPhaseCommitCoordinator} takes statements about several groups to their end, and {@code
- * ClusterView} says where things are.
+ * The cluster as one node sees it. {@code NodeGroups} locks the data directory, bootstraps or joins
+ * a cluster, opens the groups and starts the background work: {@code MaintenanceLoop}, {@code
+ * MembershipController} and {@code TwoPhaseCommitCoordinator}. The rest of the server reads the
+ * topology and the health of the groups from {@code ClusterView}.
  *
- * <p>What {@code ClusterView} says may be old, and that is harmless, since groups refuse what is
- * not theirs.
+ * <p>{@code ClusterView} may be stale. That is harmless, because a group rejects requests for slots
+ * that it does not own.
  *
- * <p>The danger is a directory that lacks what its node had promised: votes and entries that others
- * count on. An empty one looks like that of a new node, so {@code BootstrapHandshake} asks every
- * peer before anything is created, and a node that joins has a name in Raft that nobody had before.
- * A copy looks like the original, so {@code StaleDataDirectoryGuard} asks the others what they know
- * of it.
+ * <p>The sub-packages have no cyclic dependencies. Start with {@code bootstrap}, which explains how
+ * a node proves that its data is safe to use.
  */
 @NullMarked
 package io.nextval.server.cluster;

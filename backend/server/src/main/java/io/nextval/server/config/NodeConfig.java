@@ -8,26 +8,26 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Everything one node is told at its start: immutable and checked. {@link ConfigLoader} makes it
- * from what the operator gave; tests and the embedded mode make it directly.
+ * The validated, immutable configuration of a node. {@link ConfigLoader} builds it from the
+ * operator's settings; tests and the embedded mode construct it directly.
  *
- * @param id name of the node in its cluster, {@code [a-z0-9_-]{1,32}}
- * @param data directory of the node, its alone
- * @param listen address that clients connect to; port 0 is any free port
- * @param advertised address that clients are told to use, null for that of {@code listen}
- * @param raft address that the other nodes connect to; port 0 only when there are no peers
- * @param http address for health; port 0 is any free port
- * @param peers Raft address of every node of the cluster, this one included, in the order of their
- *     ids; empty for a single node
- * @param security who may use the node, and how they show it
- * @param blockValidityMillis how long a block of values that a driver reserved is good
- * @param join Raft addresses of nodes of the cluster that this node is to come to; empty if it
- *     forms one with its peers
- * @param zone what the node shares a fate with; empty if nobody said
- * @param embedded true in the JVM of the application that uses the node, which wants its first
- *     value soon rather than a node that has practised for many clients
- * @param slowCallMillis after how long a call has a line in the log, 0 for never
- * @param postgres address for PostgreSQL's protocol, null for none; port 0 is any free port
+ * @param id the node's name in its cluster, {@code [a-z0-9_-]{1,32}}
+ * @param data the data directory, which no other node may use
+ * @param listen the address for clients; port 0 selects a free port
+ * @param advertised the address advertised to clients; null to use {@code listen}
+ * @param raft the address for other nodes; port 0 is allowed only without peers
+ * @param http the address of the HTTP endpoint; port 0 selects a free port
+ * @param peers the Raft addresses of all initial nodes, including this one, sorted by id; empty for
+ *     a single node
+ * @param security the authentication and TLS settings
+ * @param blockValidityMillis the lease time of a block of values that a driver has reserved
+ * @param join Raft addresses of nodes of the cluster to join; empty to bootstrap a cluster
+ * @param zone the node's failure domain; empty if not set
+ * @param embedded true if the node runs in an application's JVM, where a fast start matters more
+ *     than a warm-up
+ * @param slowCallMillis calls that take longer are logged; 0 disables this
+ * @param postgres the address for the PostgreSQL protocol; null to disable it; port 0 selects a
+ *     free port
  */
 public record NodeConfig(
         String id,
@@ -44,10 +44,10 @@ public record NodeConfig(
         boolean embedded,
         long slowCallMillis,
         @Nullable HostPort postgres) {
-    /** How long a block of values is good, if nobody says otherwise. */
+    /** The default lease time of a block of values. */
     public static final long BLOCK_VALIDITY_MILLIS = 10_000;
 
-    /** After how long a call has a line in the log, if nobody says otherwise. */
+    /** The default threshold for logging slow calls. */
     public static final long SLOW_CALL_MILLIS = 1_000;
 
     public NodeConfig {
@@ -56,7 +56,7 @@ public record NodeConfig(
         join = List.copyOf(join);
     }
 
-    /** A node that trusts everybody, with the defaults. */
+    /** A configuration without authentication, with the defaults for all other settings. */
     public NodeConfig(
             String id,
             Path data,
@@ -118,9 +118,9 @@ public record NodeConfig(
     }
 
     /**
-     * The address that clients are told to use.
+     * Returns the address that is advertised to clients.
      *
-     * @param bound the port that the node really listens on
+     * @param bound the port that the node has bound
      */
     public HostPort clientAddress(int bound) {
         if (advertised == null) {
@@ -129,7 +129,7 @@ public record NodeConfig(
         return new HostPort(advertised.host(), advertised.port() == 0 ? bound : advertised.port());
     }
 
-    /** True if this node is a cluster of its own. */
+    /** True if no peers are configured. */
     public boolean single() {
         return peers.isEmpty();
     }

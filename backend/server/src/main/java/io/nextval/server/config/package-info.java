@@ -1,14 +1,14 @@
 /**
- * What a node is told before it starts. {@link io.nextval.server.config.Setting} has a row for each
- * option; {@code ConfigLoader} reads them from the command line, the environment and a properties
- * file into a {@link io.nextval.server.config.NodeConfig}. The help text and the page about
- * settings are made of the same rows, as is the list of limits of {@code ServerLimits}.
+ * The configuration and limits of a node. {@code Setting} has one row per setting, and {@code
+ * ConfigLoader} reads the settings from the command line, the environment and a properties file
+ * into a {@code NodeConfig}. The help text and {@code docs/configuration.md} are generated from the
+ * same rows, as the table of limits is from {@code ServerLimits}.
  *
- * <p>Nothing is corrected silently: an unknown name, a bad value, or a node that others could use
- * without showing who they are is a {@code StartupException}, whose one line says what to do.
- * Nothing here opens a socket or writes a file.
+ * <p>Nothing is corrected silently. An unknown name, an invalid value, or a port that is exposed
+ * without authentication causes a {@code StartupException}, whose one-line message says what to do.
+ * This package opens no sockets and writes no files.
  *
- * <p>A setting's name, once released, is in people's files and scripts, and stays.
+ * <p>A released setting is never renamed, because users' files and scripts depend on its name.
  */
 @NullMarked
 package io.nextval.server.config;

@@ -1,11 +1,11 @@
 /**
- * A node inside the JVM of the application that uses it: the same code and the same wire as a
- * server, on a loopback port. The driver finds {@code EmbeddedNodeProvider} by ServiceLoader when a
- * URL begins with {@code jdbc:nextval:embedded:} or {@code jdbc:nextval:mem:}; all connections to
- * one directory or name share a node.
+ * Runs a node inside an application's JVM, with the same code and wire protocol as a server, on a
+ * loopback port. The driver loads {@code EmbeddedNodeProvider} through ServiceLoader for URLs that
+ * begin with {@code jdbc:nextval:embedded:} or {@code jdbc:nextval:mem:}. All connections to the
+ * same directory or name share one node.
  *
- * <p>The JVM belongs to somebody else: a node may not end it, fill its log ({@code QuietLog}), or
- * keep it from ending. A node in memory lives as long as the JVM, since a new one would hand out
+ * <p>The application owns the JVM, so a node must not exit it, keep it from exiting, or flood its
+ * log ({@code QuietLog}). An in-memory node lives as long as the JVM, because a new one would issue
  * the same numbers again.
  */
 @NullMarked

@@ -15,15 +15,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** The users in the catalog, for logins; none before this node has joined the catalog. */
+/**
+ * Supplies the catalog's users to the authenticator; empty until this node has opened the catalog.
+ * Thread-safe.
+ */
 public final class CatalogLoginUsers implements LoginUsers {
-    /** A login that no catalog answers for so long goes by what this node knows. */
-    private static final long LOOK_MILLIS_MAX = 2_000;
+    /** After this timeout, a login falls back to this node's replica of the catalog. */
+    private static final long READ_MILLIS_MAX = 2_000;
 
-    private final CoalescedRead<List<LoginUser>> look = new CoalescedRead<>(this::look);
+    private final CoalescedRead<List<LoginUser>> read = new CoalescedRead<>(this::readUsers);
     private volatile @Nullable ClusterView view;
 
-    /** From here on the users are known. */
+    /** Makes the users available, once the node has joined its groups. */
     public void join(ClusterView joined) {
         view = joined;
     }
@@ -36,26 +39,26 @@ public final class CatalogLoginUsers implements LoginUsers {
     @Override
     public List<LoginUser> known() {
         GroupReplica catalog = catalog();
-        return catalog == null ? List.of() : accounts(catalog.state());
+        return catalog == null ? List.of() : loginUsers(catalog.state());
     }
 
     @Override
     public CompletableFuture<List<LoginUser>> now() {
-        return look.now();
+        return read.now();
     }
 
     @Override
     public void loginSucceeded() {
-        look.endPause();
+        read.endPause();
     }
 
-    private CompletableFuture<List<LoginUser>> look() {
+    private CompletableFuture<List<LoginUser>> readUsers() {
         GroupReplica catalog = catalog();
         if (catalog == null) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return catalog.read(CatalogLoginUsers::accounts)
-                .orTimeout(LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        return catalog.read(CatalogLoginUsers::loginUsers)
+                .orTimeout(READ_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
 
     private @Nullable GroupReplica catalog() {
@@ -63,12 +66,12 @@ public final class CatalogLoginUsers implements LoginUsers {
         return joined == null ? null : joined.replica(GroupState.CATALOG_GROUP);
     }
 
-    private static List<LoginUser> accounts(GroupState state) {
+    private static List<LoginUser> loginUsers(GroupState state) {
         List<UserInfo> users = state.users();
-        List<LoginUser> accounts = new ArrayList<>(users.size());
+        List<LoginUser> loginUsers = new ArrayList<>(users.size());
         for (UserInfo user : users) {
-            accounts.add(new LoginUser(user.id(), user.name(), user.verifier()));
+            loginUsers.add(new LoginUser(user.id(), user.name(), user.verifier()));
         }
-        return accounts;
+        return loginUsers;
     }
 }

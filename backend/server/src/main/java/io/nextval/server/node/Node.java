@@ -59,7 +59,7 @@ public final class Node implements AutoCloseable {
     private final Consumer<String> announcement;
     private final Meters meters;
     private final Events events = new Events();
-    private final CatalogLoginUsers accounts = new CatalogLoginUsers();
+    private final CatalogLoginUsers loginUsers = new CatalogLoginUsers();
     private final GatedHandler gate = new GatedHandler();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -118,7 +118,7 @@ public final class Node implements AutoCloseable {
         ServerIdentity identity =
                 new ServerIdentity(
                         groups::clusterId, config.id(), ServerVersion.current(), UUID.randomUUID());
-        Authenticator authenticator = new Authenticator(config.security(), accounts);
+        Authenticator authenticator = new Authenticator(config.security(), loginUsers);
         HttpPort http =
                 opened(
                         new HttpPort(
@@ -152,7 +152,7 @@ public final class Node implements AutoCloseable {
                         new ClusterStatusCollector(
                                 joined, meters, listener::connections, tls, events));
         gate.open(opened(new Dispatcher(joined, clusterStatus, events)));
-        accounts.join(joined);
+        loginUsers.join(joined);
         opened(new Page(http, joined, clusterStatus, events));
         MetricsPage page =
                 opened(
@@ -261,7 +261,7 @@ public final class Node implements AutoCloseable {
             return CompletableFuture.completedFuture("this node is stopping");
         } else if (joined == null) {
             return CompletableFuture.completedFuture("this node has not joined its groups yet");
-        } else if (needsUsers() && accounts.known().isEmpty()) {
+        } else if (needsUsers() && loginUsers.known().isEmpty()) {
             return CompletableFuture.completedFuture("the first user has not been created yet");
         }
         return check.apply(joined);
@@ -328,7 +328,7 @@ public final class Node implements AutoCloseable {
         }
         NodeGroups led = joinedGroups;
         if (led != null && failure == null) {
-            led.handOver();
+            led.transferLeaderships();
         }
         gate.close();
         for (AutoCloseable part = next(); part != null; part = next()) {

@@ -1,11 +1,11 @@
 /**
- * One node: {@code Node} opens its parts in order, from the data directory to the client port, and
- * closes them in reverse. A {@code NodeConfig} goes in; out come the addresses that it listens on,
- * whether it is ready, and, if it stopped by itself, why.
+ * Assembles a node. {@code Node} takes a {@code NodeConfig}, opens the components in order from the
+ * data directory to the endpoints, and closes them in reverse. It reports its bound addresses, its
+ * readiness and, if it stopped by itself, the cause.
  *
- * <p>The client port is open before the groups are, so that its address can be told to the others;
- * until then {@code GatedHandler} sends clients on. {@code FirstSuperuser} gives a new cluster its
- * first user, and tells the password once: it must never get into a log.
+ * <p>The client port is bound before the groups are opened, so that its address can be advertised;
+ * until then {@code GatedHandler} redirects clients. {@code FirstSuperuser} creates the first user
+ * of a new cluster and shows a generated password once. That password must never be logged.
  */
 @NullMarked
 package io.nextval.server.node;

@@ -9,23 +9,23 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What the first bytes of a file say of it.
+ * The encoding of a file, detected from its first bytes. Used by {@link TextReader}.
  *
- * @param charset null if they say nothing
- * @param markBytes the length of a byte-order mark; 0 if there is none
+ * @param charset null if the bytes do not determine it
+ * @param markBytes the length of the byte-order mark; 0 if there is none
  */
 record EncodingDetector(@Nullable Charset charset, int markBytes) {
-    /** So many bytes tell all that can be told. */
+    /** The number of bytes that every known signature fits into. */
     static final int BYTES = 8;
 
-    /** Where a NUL is looked for, which no text in UTF-8 has. */
+    /** The length of the prefix that is searched for a NUL, which marks a binary file. */
     private static final int TEXT_BYTES = 512;
 
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
 
-    /** Files that hold text, but are none, by their first bytes in Latin-1; and the way to it. */
-    private static final Map<String, String> PACKED =
+    /** Signatures (in Latin-1) of archives and compressed files, and how to extract the text. */
+    private static final Map<String, String> ARCHIVES =
             Map.of(
                     "\u001f\u008b", "compressed with gzip; decompress it with gunzip -k %s",
                     "PK\u0003\u0004",
@@ -38,7 +38,7 @@ record EncodingDetector(@Nullable Charset charset, int markBytes) {
                     "toc.dat",
                             "a pg_dump archive; convert it to SQL with pg_restore -f dump.sql %s");
 
-    /** True if a few bytes may be the beginning of a mark. */
+    /** True if the bytes so far may be the start of a byte-order mark. */
     static boolean mayBeMark(ByteBuffer bytes) {
         int first = bytes.hasRemaining() ? at(bytes, 0) : 0;
         return first == 0 || first >= 0xEF || bytes.remaining() == 1;
@@ -60,10 +60,10 @@ record EncodingDetector(@Nullable Charset charset, int markBytes) {
         if (begins(bytes, 0xFE, 0xFF)) {
             return new EncodingDetector(StandardCharsets.UTF_16BE, 2);
         }
-        for (Map.Entry<String, String> packed : PACKED.entrySet()) {
-            if (begins(bytes, packed.getKey().chars().toArray())) {
+        for (Map.Entry<String, String> archive : ARCHIVES.entrySet()) {
+            if (begins(bytes, archive.getKey().chars().toArray())) {
                 throw new UnreadableTextException(
-                        name + " is " + String.format(Locale.ROOT, packed.getValue(), name));
+                        name + " is " + String.format(Locale.ROOT, archive.getValue(), name));
             }
         }
         return new EncodingDetector(withoutMark(bytes, name), 0);

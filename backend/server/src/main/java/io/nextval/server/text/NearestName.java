@@ -6,16 +6,15 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the known name that somebody who mistyped a name most probably meant. */
+/** Suggests the known name that is closest to a mistyped one. Stateless. */
 public final class NearestName {
     private static final int NAME_CHARS_MAX = 64;
 
     private NearestName() {}
 
     /**
-     * The known name with the smallest edit distance to {@code name}, whatever the case of its
-     * letters; of equally near ones the one with more letters in the same case. Empty if none is
-     * near enough to be helpful.
+     * Returns the known name with the smallest case-insensitive edit distance to {@code name}; ties
+     * go to the one whose case matches best. Empty if none is close enough.
      */
     public static Optional<String> of(String name, Collection<String> known) {
         if (name.length() > NAME_CHARS_MAX) {
@@ -41,7 +40,9 @@ public final class NearestName {
         return Optional.ofNullable(best);
     }
 
-    /** A half sentence to put behind a message: {@code "; did you mean listen?"}, or nothing. */
+    /**
+     * Returns a suffix for a message, such as {@code "; did you mean listen?"}, or an empty string.
+     */
     public static String hint(String name, Collection<String> known) {
         return of(name, known).map(near -> "; did you mean " + near + "?").orElse("");
     }

@@ -2,7 +2,9 @@ package io.nextval.server.text;
 
 import java.io.IOException;
 
-/** A file that is not the text that it should be. The message says what it is, and the way out. */
+/**
+ * Thrown if a file is binary, compressed or wrongly encoded. The message says how to convert it.
+ */
 public final class UnreadableTextException extends IOException {
     private static final long serialVersionUID = 1L;
 

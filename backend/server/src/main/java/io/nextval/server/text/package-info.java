@@ -1,4 +1,7 @@
-/** Reads text files in the encodings that users bring, and suggests names for typing errors. */
+/**
+ * Handles text that users supply. {@code TextFile} reads files in UTF-8, UTF-16 or a specified
+ * encoding, and {@code NearestName} suggests corrections for mistyped names.
+ */
 @NullMarked
 package io.nextval.server.text;
 

@@ -1,4 +1,7 @@
-/** What all ports of a node have in common. */
+/**
+ * Factories for named daemon threads and Netty event loops. Daemon threads keep an embedded node
+ * from blocking the exit of its JVM.
+ */
 @NullMarked
 package io.nextval.server.threads;
 

@@ -25,20 +25,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * What a node with an empty directory asks every peer before it forms a cluster with them: were you
- * given the same peers, and what is the identity of your data directory? Used by the thread that
- * starts the node.
+ * The handshake with which the initial nodes bootstrap a cluster. A node with an empty data
+ * directory asks every peer for its peer list and its incarnation (the random id of its data
+ * directory). Runs on the thread that starts the node.
  *
- * <p><b>The cluster's identity</b> is made of the directories' identities, which are random. So all
- * nodes come to the same one by themselves, clusters that are formed at the same addresses one
- * after the other never have the same, and a node whose directory was lost since is noticed: the
- * others have formed with the directory before.
+ * <p><b>Cluster id.</b> The id is derived from the incarnations. All nodes therefore compute the
+ * same id independently, successive clusters at the same addresses have different ids, and a node
+ * that has since lost its directory is detected: the others bootstrapped with its previous
+ * incarnation.
  *
- * <p><b>Whose list is wrong.</b> A list is <em>agreed</em> when more than half of the nodes in it
- * have it, or a cluster has formed with it. A node that was given another one stops, and has
- * written nothing that would be in the way of its next start. The others go on waiting, and so does
- * everybody while no list is agreed, since nobody can say who should stop. Two lists of the same
- * nodes are never both agreed.
+ * <p><b>Conflicting peer lists.</b> A list is <em>agreed</em> if more than half of the nodes in it
+ * have it, or if a cluster was bootstrapped with it. A node with a different list stops, and has
+ * written nothing that would obstruct its next start. The others keep waiting. While no list is
+ * agreed, all nodes wait, because none can tell which should stop. Two lists of the same nodes are
+ * never both agreed.
  */
 final class BootstrapHandshake {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapHandshake.class);
@@ -48,12 +48,12 @@ final class BootstrapHandshake {
     private final PeerPort port;
     private final NodeConfig config;
     private final UUID incarnation;
-    private final String list;
+    private final String peerList;
 
     /** The peers that answered in this round. */
-    private final Map<String, NodeIntroduction> present = new TreeMap<>();
+    private final Map<String, NodeIntroduction> answered = new TreeMap<>();
 
-    /** Those that must still be waited for after the last round, each with its address. */
+    /** The peers that the last round left to wait for, with their addresses. */
     private final List<String> missing = new ArrayList<>();
 
     private BootstrapHandshake(
@@ -62,16 +62,16 @@ final class BootstrapHandshake {
         this.port = port;
         this.config = config;
         this.incarnation = incarnation;
-        this.list = NodeIdentity.peersText(config.peers());
+        this.peerList = NodeIdentity.peersText(config.peers());
     }
 
     /**
-     * Waits until all peers are there and have the same list.
+     * Waits until all peers answer with the same peer list.
      *
-     * @param incarnation identity of this node's directory
-     * @param stopped tells to give up
-     * @return the identity of the cluster; null if told to give up
-     * @throws StartupException if this node has the wrong peers or has lost its disk
+     * @param incarnation the id of this node's data directory
+     * @param stopped cancels the wait
+     * @return the cluster id; null if cancelled
+     * @throws StartupException if this node has the wrong peer list or has lost its data
      */
     static @Nullable UUID await(
             RaftNode raft,
@@ -94,7 +94,7 @@ final class BootstrapHandshake {
         while (!stopped.getAsBoolean()) {
             askAll();
             if (missing.isEmpty()) {
-                return cluster();
+                return clusterId();
             }
             if (System.nanoTime() - reportAt > 0) {
                 LOG.atLevel(level)
@@ -112,7 +112,7 @@ final class BootstrapHandshake {
 
     private void askAll() {
         missing.clear();
-        present.clear();
+        answered.clear();
         int agreeing = 1;
         for (String peer : config.peers().keySet()) {
             if (peer.equals(config.id())) {
@@ -121,12 +121,12 @@ final class BootstrapHandshake {
             String where = peer + " at " + config.peers().get(peer);
             try {
                 PeerList theirs = client.peerList(peer);
-                if (!theirs.peers().equals(list)) {
-                    missing.add(where + ", " + refused(where, theirs));
+                if (!theirs.peers().equals(peerList)) {
+                    missing.add(where + ", " + describeConflict(where, theirs));
                     continue;
                 }
                 agreeing++;
-                present.put(
+                answered.put(
                         peer,
                         NodeIntroduction.parse(client.question(peer, NodeIntroduction.QUESTION)));
             } catch (IOException e) {
@@ -134,14 +134,16 @@ final class BootstrapHandshake {
                 missing.add(where);
             }
         }
-        port.announce(new PeerList(agreeing * 2 > config.peers().size(), list));
+        port.announce(new PeerList(agreeing * 2 > config.peers().size(), peerList));
     }
 
-    /** What is wrong with a peer of another list, if it is not this node that must stop. */
-    private String refused(String where, PeerList theirs) {
+    /**
+     * Describes a peer whose list differs; throws if that list is agreed, so this node must stop.
+     */
+    private String describeConflict(String where, PeerList theirs) {
         String difference =
                 "--peers must be the same on all nodes: this node has "
-                        + list
+                        + peerList
                         + ", the peer has "
                         + theirs.peers();
         if (theirs.agreed()) {
@@ -155,14 +157,14 @@ final class BootstrapHandshake {
         return "which has a different peer list (" + difference + ")";
     }
 
-    /** The cluster that all present make; a peer may be a moment ahead, and have formed it. */
-    private UUID cluster() {
+    /** Computes the cluster id. A peer that has already bootstrapped must have the same one. */
+    private UUID clusterId() {
         Map<String, UUID> incarnations = new TreeMap<>();
         incarnations.put(config.id(), incarnation);
-        present.forEach((peer, theirs) -> incarnations.put(peer, theirs.incarnation()));
-        String text = list + " " + incarnations;
+        answered.forEach((peer, theirs) -> incarnations.put(peer, theirs.incarnation()));
+        String text = peerList + " " + incarnations;
         UUID cluster = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
-        present.forEach(
+        answered.forEach(
                 (peer, theirs) -> {
                     if (theirs.cluster() != null && !cluster.equals(theirs.cluster())) {
                         throw LostDirectoryMessages.of(

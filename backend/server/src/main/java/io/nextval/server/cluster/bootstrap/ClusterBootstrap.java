@@ -21,25 +21,25 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
- * How the nodes of a new cluster find each other and create its groups.
+ * Bootstraps a cluster: establishes this node's identity and creates its groups. Called by the
+ * thread that starts the node.
  *
- * <p><b>Why a first start needs everybody.</b> A node that lost its disk looks just like a new one,
- * but it has promised votes and acknowledged entries that it no longer has. If it came back under
- * its old name, two such nodes could elect a leader that lacks numbers already handed out. So a
- * cluster is made of data directories, each with a random identity, and a node with an empty
- * directory creates its groups only after <em>every</em> peer said that it has the same list of
- * peers and knows of no cluster that was made with other directories ({@link BootstrapHandshake}).
- * Afterwards a majority is enough, since the directory then says that this node belongs. Whoever
- * comes later joins ({@link ClusterJoin}).
+ * <p><b>Why bootstrap needs all nodes.</b> A node that lost its disk looks like a new one, but it
+ * has cast votes and acknowledged entries that it no longer has. If it returned under its old name,
+ * two such nodes could elect a leader that lacks issued numbers. So a cluster consists of data
+ * directories, each with a random id, and a node with an empty directory creates its groups only
+ * after <em>every</em> peer has confirmed that it has the same peer list and knows of no cluster
+ * made of other directories ({@link BootstrapHandshake}). Afterwards a quorum is enough, because
+ * the directory records the node's membership. Later nodes use {@link ClusterJoin}.
  */
 public final class ClusterBootstrap {
     private ClusterBootstrap() {}
 
     /**
-     * Makes sure that a directory belongs to this node and has its groups whole, before they are
-     * opened.
+     * Checks, before the groups are opened, that the directory belongs to this node and that no
+     * group has lost its log.
      *
-     * @throws StartupException if not
+     * @throws StartupException if the check fails
      */
     public static void check(NodeIdentity identity, NodeConfig config, DataDirectory directory) {
         if (!identity.id().equals(config.id())) {
@@ -83,13 +83,13 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Finds the other nodes of a new cluster.
+     * Waits for the other initial nodes of a new cluster.
      *
-     * @param raft of this node, which belongs to no cluster yet
-     * @param port where the peers ask, and are told this node's list of them
-     * @param stopped tells a waiting first start to give up
-     * @return who this node is in the new cluster; null if it gave up
-     * @throws StartupException if this node must not take part, with the reason
+     * @param raft this node, which belongs to no cluster yet
+     * @param port the port on which this node announces its peer list
+     * @param stopped cancels the wait
+     * @return this node's identity in the new cluster; null if cancelled
+     * @throws StartupException if this node must not take part
      */
     public static @Nullable NodeIdentity find(
             RaftNode raft,
@@ -112,9 +112,9 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Creates the groups that are not there yet, at a node's first start.
+     * Creates the groups that do not exist yet, at a node's first start.
      *
-     * @param identity already in the directory
+     * @param identity must already be saved in the directory
      */
     public static void create(RaftNode raft, NodeIdentity identity, DataDirectory directory) {
         try {

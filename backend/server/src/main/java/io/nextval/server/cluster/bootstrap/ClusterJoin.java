@@ -20,10 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * How a node with an empty directory comes to a cluster that is there: it asks one of its nodes
- * which groups there are, creates them, to learn and not to vote, and asks to be let in. The
- * catalog records it; then the leaders of the groups find it, and give it a vote when it has caught
- * up.
+ * The client with which a new node joins an existing cluster. Called by the thread that starts the
+ * node; blocks.
+ *
+ * <p>The node asks a member for the cluster's id and groups ({@link #find}), creates the groups as
+ * a learner, and requests admission ({@link #admit}). The catalog records the node. The group
+ * leaders then add it, and promote it to voter once it has caught up.
  */
 public final class ClusterJoin implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
@@ -33,12 +35,12 @@ public final class ClusterJoin implements AutoCloseable {
     private final Map<String, HostPort> nodes = new TreeMap<>();
     private final BooleanSupplier stopped;
 
-    /** Why there is no answer yet that counts. */
-    private String waitsFor = "an answer";
+    /** Why the last attempt failed, for the log. */
+    private String lastProblem = "an answer";
 
     /**
-     * @param addresses of nodes of the cluster
-     * @param stopped tells to give up
+     * @param addresses Raft addresses of nodes of the cluster
+     * @param stopped cancels a wait
      */
     public ClusterJoin(Collection<HostPort> addresses, ServerTls tls, BooleanSupplier stopped) {
         addresses.forEach(address -> nodes.put("node at " + address, address));
@@ -46,46 +48,46 @@ public final class ClusterJoin implements AutoCloseable {
         this.stopped = stopped;
     }
 
-    /** A question to one node; null if it has to be asked again. */
+    /** A request to one node; returns null if it must be repeated. */
     private interface Question<T> {
         @Nullable T ask(String node) throws IOException;
     }
 
     /**
-     * Waits until a node has said which cluster it belongs to.
+     * Waits until a node reports which cluster it belongs to.
      *
-     * @param record of this node
-     * @return who this node is in the cluster; null if it gave up
+     * @param record this node's record
+     * @return this node's identity in the cluster; null if cancelled
      */
     public @Nullable NodeIdentity find(NodeRecord record) {
         return ask(
                 record,
                 node -> {
-                    NodeIntroduction there =
+                    NodeIntroduction introduction =
                             NodeIntroduction.parse(
                                     client.question(node, NodeIntroduction.QUESTION));
-                    if (there.cluster() == null) {
-                        waitsFor = "the " + node + " does not belong to a cluster yet";
+                    if (introduction.cluster() == null) {
+                        lastProblem = "the " + node + " does not belong to a cluster yet";
                         return null;
                     }
-                    Map<String, HostPort> all = new TreeMap<>(there.nodes());
+                    Map<String, HostPort> all = new TreeMap<>(introduction.nodes());
                     all.put(
                             PeerIds.joined(record.id(), record.incarnation()),
                             HostPort.parse(record.raftAddress()));
                     return NodeIdentity.create(
                             record.id(),
                             record.incarnation(),
-                            there.cluster(),
-                            there.groups(),
+                            introduction.cluster(),
+                            introduction.groups(),
                             all,
                             true);
                 });
     }
 
     /**
-     * Waits until the cluster has let this node in, or has refused it.
+     * Waits until the cluster admits or refuses this node.
      *
-     * @return why not, empty if it is in; null if it gave up
+     * @return the reason for a refusal; empty if admitted; null if cancelled
      */
     public @Nullable String admit(NodeRecord record, String zone) {
         return ask(
@@ -94,7 +96,7 @@ public final class ClusterJoin implements AutoCloseable {
                     String answer =
                             client.question(node, ControlRequestHandler.admit(record, zone));
                     if (answer.startsWith(ControlRequestHandler.LATER)) {
-                        waitsFor =
+                        lastProblem =
                                 "the "
                                         + node
                                         + " reports that the cluster is not ready:"
@@ -116,14 +118,14 @@ public final class ClusterJoin implements AutoCloseable {
                     }
                 } catch (IOException e) {
                     LOG.debug("the {} did not answer", node, e);
-                    waitsFor =
+                    lastProblem =
                             TlsFailures.isRefusedCertificate(e)
                                     ? refusedCertificate(node, record)
                                     : "the " + node + " does not answer (" + e.getMessage() + ")";
                 }
             }
             if (System.nanoTime() - reportAt > 0) {
-                LOG.warn("still waiting to join the cluster: {}", waitsFor);
+                LOG.warn("still waiting to join the cluster: {}", lastProblem);
                 reportAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             }
             try {

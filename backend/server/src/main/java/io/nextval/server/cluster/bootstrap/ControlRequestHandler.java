@@ -24,52 +24,53 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * What this node answers others that do not share a group with it, or not any more: who it is,
- * whether they may join, whether they were removed. Any thread; may block for a few seconds.
+ * Answers the control requests that nodes exchange outside the Raft groups: introduction,
+ * admission, removal check, stale directory check and status. Thread-safe; may block for a few
+ * seconds.
  */
 public final class ControlRequestHandler implements UnaryOperator<String> {
     private static final Logger LOG = LoggerFactory.getLogger(ControlRequestHandler.class);
     private static final String ADMIT = "admit ";
     private static final String REMOVED = "removed ";
 
-    /** The asking node is in. */
+    /** The positive reply, such as to an admission request. */
     public static final String YES = "yes";
 
     static final String NO = "no";
 
-    /** Nobody can say at the moment; the reason may follow. */
+    /** The reply if the request cannot be answered yet; a reason may follow. */
     public static final String LATER = "later";
 
     private static final int WAIT_SECONDS = 3;
 
     private final Supplier<NodeIntroduction> introduction;
     private final List<GroupReplica> groups;
-    private final UnaryOperator<String> memory;
-    private final UnaryOperator<String> others;
+    private final UnaryOperator<String> staleCheck;
+    private final UnaryOperator<String> status;
 
     /**
-     * @param groups of this node; none while it belongs to no cluster
-     * @param memory answers what this node knows of others, see {@link StaleDataDirectoryGuard}
-     * @param others says how this node is, see {@link PeerStatusExchange}
+     * @param groups this node's replicas; empty while it belongs to no cluster
+     * @param staleCheck answers the requests of a peer's {@link StaleDataDirectoryGuard}
+     * @param status answers the requests of a peer's {@link PeerStatusExchange}
      */
     public ControlRequestHandler(
             Supplier<NodeIntroduction> introduction,
             List<GroupReplica> groups,
-            UnaryOperator<String> memory,
-            UnaryOperator<String> others) {
+            UnaryOperator<String> staleCheck,
+            UnaryOperator<String> status) {
         this.introduction = introduction;
         this.groups = groups;
-        this.memory = memory;
-        this.others = others;
+        this.staleCheck = staleCheck;
+        this.status = status;
     }
 
-    /** The question of a node that wants to join. */
+    /** Builds the request of a node that wants to join. */
     static String admit(NodeRecord node, String zone) {
         Batch batch = new Batch(0, List.of(new Command.AdmitNode(node, zone)));
         return ADMIT + Base64.getEncoder().encodeToString(BatchCodec.encode(batch));
     }
 
-    /** The question of a node that nobody talks to. */
+    /** Builds the request with which a node asks whether it was removed. */
     static String removed(NodeIdentity node) {
         return REMOVED + node.clusterId() + " " + node.incarnation();
     }
@@ -78,12 +79,12 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
     public String apply(String question) {
         if (question.equals(NodeIntroduction.QUESTION)) {
             return introduction.get().toText();
-        } else if (PeerStatusExchange.isOne(question)) {
-            return others.apply(question);
+        } else if (PeerStatusExchange.isStatusRequest(question)) {
+            return status.apply(question);
         } else if (groups.isEmpty()) {
             return LATER;
         } else if (question.startsWith(StaleDataDirectoryGuard.QUESTION)) {
-            return memory.apply(question);
+            return staleCheck.apply(question);
         } else if (question.startsWith(REMOVED)) {
             String[] words = question.substring(REMOVED.length()).split(" ", -1);
             boolean ours = words[0].equals(String.valueOf(introduction.get().cluster()));

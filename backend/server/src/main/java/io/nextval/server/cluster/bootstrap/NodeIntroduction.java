@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * What a node says of itself to another that does not share a group with it yet.
+ * A node's description of itself, for a peer that does not share a group with it yet.
  *
- * @param id its name
- * @param incarnation identity of its data directory
- * @param cluster the cluster that it belongs to; null while it looks for one
- * @param groups how many groups that cluster has, the catalog included
- * @param nodes where the nodes of the cluster are found, by the names of {@link
- *     io.nextval.server.consensus.raft.PeerIds}
+ * @param id the node's name
+ * @param incarnation the id of its data directory
+ * @param cluster the id of its cluster; null until it has bootstrapped or joined one
+ * @param groups the number of groups in that cluster, including the catalog
+ * @param nodes the Raft addresses of the cluster's nodes, by {@linkplain
+ *     io.nextval.server.consensus.raft.PeerIds peer id}
  */
 public record NodeIntroduction(
         String id,
@@ -26,7 +26,7 @@ public record NodeIntroduction(
         @Nullable UUID cluster,
         int groups,
         Map<String, HostPort> nodes) {
-    /** What it is asked by. */
+    /** The request that a node answers with its introduction. */
     static final String QUESTION = "who are you";
 
     private static final String NONE = "-";

@@ -23,15 +23,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One question that this node asks each peer before it takes part in any group with it: until a
- * peer has answered, it gets no vote, is asked for none, and no entries of it are taken. A peer
- * that is down is asked when it comes back, and holds up nobody until then. One that has moved is
- * found by this too.
+ * Sends one request to each peer at startup, and blocks Raft traffic with a peer until it has
+ * answered: no votes are granted or requested, and none of its entries are accepted. {@link
+ * StaleDataDirectoryGuard} supplies the request. Each peer is polled by its own thread.
+ *
+ * <p>A peer that is down delays no other peer, and is asked when it returns. Polling also finds a
+ * peer whose address has changed.
  */
 final class PeerInquiry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerInquiry.class);
 
-    /** Peers that run answer at once, and those that are down are not waited for. */
+    /** How long the start waits for answers. Running peers answer well within this time. */
     private static final long FIRST_ANSWERS_MILLIS = 1_000;
 
     private static final long ASK_AGAIN_MILLIS = 100;
@@ -45,22 +47,22 @@ final class PeerInquiry implements AutoCloseable {
     private final ExecutorService threads =
             Executors.newCachedThreadPool(DaemonThreads.named("peer-inquiry"));
 
-    /** What is asked, and what becomes of the answers. Called by several threads. */
+    /** Supplies the requests and evaluates the answers. Called by several threads. */
     interface Peers {
         String question(String peer);
 
-        /** Where a peer may be found at the moment. */
+        /** The addresses at which a peer may currently be reachable. */
         List<HostPort> addresses(String peer);
 
         /**
-         * Says whether to take part with a peer.
+         * Returns whether Raft traffic with the peer may begin.
          *
-         * @param answer empty if the peer is of an older version
+         * @param answer empty if the peer runs an older version
          */
-        boolean takes(String peer, HostPort at, String answer);
+        boolean accepts(String peer, HostPort at, String answer);
     }
 
-    /** Holds the peers back; before the port serves them. */
+    /** Blocks traffic with the peers. Must be called before the port accepts connections. */
     PeerInquiry(
             Collection<String> ids,
             Peers peers,
@@ -79,7 +81,7 @@ final class PeerInquiry implements AutoCloseable {
         return answer == null ? begun : CompletableFuture.allOf(answer, begun);
     }
 
-    /** Asks all at the same time, and returns when those that run have answered. */
+    /** Asks all peers concurrently, and returns once the running ones have answered. */
     void ask() {
         List<CompletableFuture<Void>> first = new ArrayList<>();
         answered.forEach(
@@ -93,25 +95,25 @@ final class PeerInquiry implements AutoCloseable {
                 .join();
     }
 
-    /** Lets in those that have answered, and the others when they do. */
+    /** Admits the peers that have answered, and each other peer as soon as it does. */
     void admit() {
         begun.complete(null);
     }
 
     private void ask(String peer, CompletableFuture<Void> done, CompletableFuture<Void> tried) {
-        Map<String, HostPort> places = places(peer);
-        PeerClient client = PeerClient.asking(places, tls);
+        Map<String, HostPort> candidates = candidates(peer);
+        PeerClient client = PeerClient.asking(candidates, tls);
         try {
             long pause = 0;
-            while (!ask(client, peer, places, done)) {
+            while (!ask(client, peer, candidates, done)) {
                 tried.complete(null);
                 pause = Math.min(pause + ASK_AGAIN_MILLIS, ASK_AGAIN_MILLIS_MAX);
                 TimeUnit.MILLISECONDS.sleep(pause);
-                Map<String, HostPort> now = places(peer);
-                if (!now.equals(places)) {
+                Map<String, HostPort> now = candidates(peer);
+                if (!now.equals(candidates)) {
                     client.close();
-                    places = now;
-                    client = PeerClient.asking(places, tls);
+                    candidates = now;
+                    client = PeerClient.asking(candidates, tls);
                 }
             }
         } catch (InterruptedException e) {
@@ -122,10 +124,10 @@ final class PeerInquiry implements AutoCloseable {
         }
     }
 
-    private Map<String, HostPort> places(String peer) {
-        Map<String, HostPort> places = new TreeMap<>();
-        peers.addresses(peer).forEach(address -> places.put(peer + " at " + address, address));
-        return places;
+    private Map<String, HostPort> candidates(String peer) {
+        Map<String, HostPort> candidates = new TreeMap<>();
+        peers.addresses(peer).forEach(address -> candidates.put(peer + " at " + address, address));
+        return candidates;
     }
 
     /** True if the peer has answered. */
@@ -135,25 +137,27 @@ final class PeerInquiry implements AutoCloseable {
             Map<String, HostPort> addresses,
             CompletableFuture<Void> done) {
         Map<HostPort, UUID> clusters = new LinkedHashMap<>();
-        for (Map.Entry<String, HostPort> place : addresses.entrySet()) {
+        for (Map.Entry<String, HostPort> candidate : addresses.entrySet()) {
             try {
-                String answer = client.questionOrNothing(place.getKey(), peers.question(peer));
+                String answer = client.questionOrNothing(candidate.getKey(), peers.question(peer));
                 if (!answer.equals(ControlRequestHandler.LATER)) {
                     foreign.searched(peer, Map.of());
-                    if (peers.takes(peer, place.getValue(), answer)) {
+                    if (peers.accepts(peer, candidate.getValue(), answer)) {
                         done.complete(null);
                     }
                     return true;
                 }
                 UUID cluster =
                         NodeIntroduction.parse(
-                                        client.question(place.getKey(), NodeIntroduction.QUESTION))
+                                        client.question(
+                                                candidate.getKey(), NodeIntroduction.QUESTION))
                                 .cluster();
                 if (cluster != null) {
-                    clusters.put(place.getValue(), cluster);
+                    clusters.put(candidate.getValue(), cluster);
                 }
-            } catch (IOException | RuntimeException e) { // or the groups here are being opened
-                LOG.debug("{} did not answer; retrying", place.getKey(), e);
+            } catch (IOException
+                    | RuntimeException e) { // also while the local groups are being opened
+                LOG.debug("{} did not answer; retrying", candidate.getKey(), e);
             }
         }
         foreign.searched(peer, clusters.size() == addresses.size() ? clusters : Map.of());

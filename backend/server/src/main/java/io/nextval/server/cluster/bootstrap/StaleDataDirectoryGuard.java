@@ -35,36 +35,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Notices that a data directory is older than what its node has promised, as a copy or a backup of
- * it is. Such a node could help to elect a leader that lacks numbers which were handed out.
+ * Detects a stale data directory, such as a copy or a restored backup, which lacks votes or entries
+ * that its node has acknowledged. Such a node could help elect a leader that lacks issued numbers.
+ * Checks at startup, and then periodically on its own thread.
  *
- * <p>A node asks every peer what it knows of it, before it takes part in any group with that peer
- * ({@link PeerInquiry}). So an old directory does harm only if all who take part know nothing of
- * what it lacks. They know two things:
+ * <p>The node asks each peer what the peer knows about it before it exchanges Raft traffic with
+ * that peer ({@link PeerInquiry}). A stale directory can therefore do harm only if no participating
+ * peer knows of anything that it lacks. Peers know two things:
  *
  * <ul>
- *   <li>entries that are committed and that the node had on its disk ({@link PeerLogs}),
+ *   <li>the committed entries that the node had fsynced ({@link PeerLogs}),
  *   <li>how often the node was started ({@link StartCount}).
  * </ul>
  *
- * <p>Neither can be gone from a directory that is the node's own, whatever was killed when. So an
- * ordinary start is never refused, not even if an answer comes late. A directory that was refused
- * once is refused for good, since those who know may be down later.
+ * <p>No crash can remove either from the node's real directory, so a normal start is never refused,
+ * even if an answer arrives late. A refusal is permanent, because the peers that have the evidence
+ * may be down at the next start.
  */
 public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StaleDataDirectoryGuard.class);
 
-    /** Begins the question to a peer, which goes on with who asks. */
+    /** Prefix of the request; the sender's identity follows. */
     static final String QUESTION = "what had ";
 
-    /** The word of the question that says where who asks is; older nodes do not say it. */
+    /** Index of the request's word that holds the sender's address; older versions omit it. */
     private static final int ADDRESS = 4;
 
     private static final String STARTS = "starts";
     private static final String REMOVED = "removed";
     private static final String AT = "at";
-    private static final long LOOK_MILLIS = 200;
-    private static final int LOOKS_A_SAVE = 10;
+    private static final long TICK_MILLIS = 200;
+    private static final int TICKS_PER_SAVE = 10;
 
     private final NodeIdentity identity;
     private final NodeConfig config;
@@ -75,8 +76,8 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     private final PeerInquiry peerInquiry;
     private final PeerPort port;
 
-    /** Where the peers say that they are, or others remember them, which may have moved since. */
-    private final Map<String, HostPort> remembered = new ConcurrentHashMap<>();
+    /** Addresses that peers reported for themselves or for each other; possibly outdated. */
+    private final Map<String, HostPort> reportedAddresses = new ConcurrentHashMap<>();
 
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
@@ -84,13 +85,13 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     private volatile @Nullable RaftNode raft;
     private boolean running;
     private @Nullable StartupException refusal;
-    private int looks;
+    private int ticks;
 
     /**
-     * Holds the peers back until they were asked. For a node that comes back, before its groups are
-     * opened.
+     * Blocks traffic with the peers until they have answered. A restarting node must call this
+     * before it opens its groups.
      *
-     * @param fatal told later than at the start that the directory is too old
+     * @param fatal receives a refusal that occurs after {@link #check} has returned
      * @throws StartupException if the directory was refused before
      */
     public StaleDataDirectoryGuard(
@@ -118,10 +119,9 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     }
 
     /**
-     * Asks the peers, which takes no time that counts if they run, and lets them in. From here on
-     * this node remembers what they have.
+     * Asks the peers, admits them, and starts tracking their logs. Fast if the peers are running.
      *
-     * @throws StartupException if one of them knows of more than the directory has
+     * @throws StartupException if a peer knows of more than the directory contains
      */
     public void check(RaftNode opened) {
         raft = opened;
@@ -135,38 +135,38 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         peerInquiry.admit();
         var unused =
                 thread.scheduleWithFixedDelay(
-                        () -> look(opened), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                        () -> tick(opened), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** What a node is told that asks. Any thread. */
+    /** Answers a peer's request with what this node knows about that peer. Thread-safe. */
     public String answer(String question) {
         String[] words = question.substring(QUESTION.length()).split(" ", -1);
         RaftNode opened = raft;
         if (words.length > ADDRESS
                 && words[3].equals(identity.clusterId().toString())
                 && identity.peers().containsKey(words[0])) {
-            remembered.put(words[0], HostPort.parse(words[ADDRESS]));
+            reportedAddresses.put(words[0], HostPort.parse(words[ADDRESS]));
         }
         if (opened == null || !words[2].equals(identity.peerId())) {
-            return ControlRequestHandler
-                    .LATER; // the question was for the node that was at this address
+            // Not open yet, or the request is for a node that had this address before.
+            return ControlRequestHandler.LATER;
         } else if (opened.replicas().get(0).state().removed(UUID.fromString(words[1]))) {
-            return REMOVED; // a recovered cluster tells the members of the one that was lost, too
+            return REMOVED; // a recovered cluster also says this to members of the lost one
         } else if (!words[3].equals(identity.clusterId().toString())) {
-            return ControlRequestHandler.LATER; // another cluster was here
+            return ControlRequestHandler.LATER; // the sender belongs to another cluster
         }
         try {
             logs.learn(opened.replicas());
             long started = StartCount.known(opened, words[1]);
-            return STARTS + " " + started + "\n" + logs.textOf(words[0]) + places(opened);
+            return STARTS + " " + started + "\n" + logs.textOf(words[0]) + addressLines(opened);
         } catch (IllegalStateException e) {
             LOG.debug("the groups are being closed", e);
             return ControlRequestHandler.LATER;
         }
     }
 
-    /** Where the nodes are, for one that was down while others moved. */
-    private static String places(RaftNode opened) {
+    /** Lists the nodes' addresses, for a peer that was down while they changed. */
+    private static String addressLines(RaftNode opened) {
         return opened.replicas().get(0).state().knownNodes().stream()
                 .map(n -> AT + " " + PeerIds.of(n) + " " + n.record().raftAddress() + "\n")
                 .collect(Collectors.joining());
@@ -184,14 +184,14 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
                 port.address().toString());
     }
 
-    /** Where it was last, where this start's settings say that it is, and where others say. */
+    /** The peer's last known address, its configured address, and its reported address. */
     @Override
     public List<HostPort> addresses(String peer) {
         RaftNode opened = raft;
         return Stream.of(
                         opened == null ? null : opened.address(peer),
                         config.peers().get(PeerIds.node(peer)),
-                        remembered.get(peer))
+                        reportedAddresses.get(peer))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
@@ -199,7 +199,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
 
     /** False if the answer shows that the directory must not be used. */
     @Override
-    public boolean takes(String peer, HostPort at, String answer) {
+    public boolean accepts(String peer, HostPort at, String answer) {
         RaftNode opened = Objects.requireNonNull(raft);
         if (answer.equals(REMOVED)) {
             stop(RemovalCheck.removal(identity.id()));
@@ -213,7 +213,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             }
         }
         opened.find(Map.of(peer, at));
-        if (!at.equals(identity.peers().get(peer))) { // it has moved: known again after any kill
+        if (!at.equals(identity.peers().get(peer))) { // persist the new address
             directory.update(known -> known.withPeer(peer, at));
         }
         return true;
@@ -221,7 +221,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
 
     private String objection(RaftNode raft, String[] known) {
         if (known[0].equals(AT)) {
-            remember(raft, known[1], HostPort.parse(known[2]));
+            noteAddress(raft, known[1], HostPort.parse(known[2]));
             return "";
         }
         if (known[0].equals(STARTS)) {
@@ -239,21 +239,22 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
     }
 
     /**
-     * A peer that this node asks says itself where it is, by answering there: whoever tells of it
-     * may have been down when it moved. Others have joined since this node was up.
+     * Notes an address that a third node reported. For a known peer it is only a candidate until
+     * the peer answers there, because the reporter may have missed an address change. An unknown
+     * peer has joined while this node was down.
      */
-    private void remember(RaftNode raft, String peer, HostPort at) {
+    private void noteAddress(RaftNode raft, String peer, HostPort at) {
         if (identity.peers().containsKey(peer)) {
-            remembered.put(peer, at);
+            reportedAddresses.put(peer, at);
         } else if (raft.address(peer) == null) {
             raft.find(Map.of(peer, at));
         }
     }
 
-    private void look(RaftNode raft) {
+    private void tick(RaftNode raft) {
         try {
             logs.learn(raft.replicas());
-            if (++looks % LOOKS_A_SAVE == 0) {
+            if (++ticks % TICKS_PER_SAVE == 0) {
                 logs.save();
             }
             String objection = starts.check(raft);
@@ -265,7 +266,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
         }
     }
 
-    /** The node must not go on with this directory. */
+    /** Marks the directory as refused and stops the node. */
     private void refuse(String why) {
         StartupException reason =
                 LostDirectoryMessages.of(

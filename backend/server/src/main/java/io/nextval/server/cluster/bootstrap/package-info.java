@@ -1,4 +1,15 @@
-/** How a node bootstraps a cluster, joins one, or proves that its data is current. */
+/**
+ * Bootstraps a cluster, joins one, and verifies that a restarting node's data is current. {@code
+ * ClusterBootstrap} and {@code ClusterJoin} establish the node's identity. {@code NodeRegistration}
+ * then records the node in the catalog, and {@code SlotAssigner} gives a new cluster its slot map.
+ * {@code ControlRequestHandler} answers the requests of peers that do the same.
+ *
+ * <p>The danger is a data directory that lacks votes or entries which its node has acknowledged and
+ * on which other nodes rely. An empty directory looks like that of a new node, so {@code
+ * BootstrapHandshake} asks every peer before it creates anything, and a joining node gets a Raft
+ * peer id that was never used before. A copy looks like the original, so {@code
+ * StaleDataDirectoryGuard} asks the peers what they know about the node.
+ */
 @NullMarked
 package io.nextval.server.cluster.bootstrap;
 

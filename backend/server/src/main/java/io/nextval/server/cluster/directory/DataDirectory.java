@@ -22,15 +22,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A node's data directory, locked for this process:
+ * A node's data directory, locked for this process. Thread-safe.
  *
  * <pre>
- *   lock              held while a node uses the directory
- *   incarnation.properties   identity of the directory before it belongs to a cluster
- *   node.properties   {@link NodeIdentity}
- *   raft/             one directory a group, written by Ratis
- *   peers             {@link PeerLogs}
- *   refused           why no node may use the directory any more, see {@link io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard}
+ *   lock                     held while a node uses the directory
+ *   incarnation.properties   id of the directory before it belongs to a cluster
+ *   node.properties          {@link NodeIdentity}
+ *   raft/                    one directory per group, written by Ratis
+ *   peers                    {@link PeerLogs}
+ *   refused                  why no node may use the directory again, see {@link #refuse}
  * </pre>
  */
 public final class DataDirectory implements AutoCloseable {
@@ -43,9 +43,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Creates the directory if need be, closes it to other users and locks it.
+     * Creates the directory if necessary, restricts it to its owner, and locks it.
      *
-     * @throws StartupException exit code 3, if another process has it or it cannot be written
+     * @throws StartupException with exit code 3, if it is in use or cannot be written
      */
     public static DataDirectory open(Path directory) {
         try {
@@ -96,14 +96,14 @@ public final class DataDirectory implements AutoCloseable {
         return NodeIdentity.of(properties, file.toString());
     }
 
-    /** True if there is a log without a node that owns it. */
+    /** True if the directory has a Raft log but no {@code node.properties}. */
     public boolean lostIdentity() {
         return !Files.exists(directory.resolve("node.properties")) && Files.exists(raft());
     }
 
     /**
-     * The identity of an empty directory: made up at the first call, and the same after a restart,
-     * as other nodes may have been told of it.
+     * Returns the id of a new directory. It is generated at the first call and persisted, because
+     * peers may learn it before a restart.
      */
     public UUID incarnation() {
         Path file = directory.resolve("incarnation.properties");
@@ -144,7 +144,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Changes a part of the identity, whatever others changed of it since it was read. */
+    /** Applies a change to the stored identity atomically, preserving concurrent changes. */
     public synchronized void update(UnaryOperator<NodeIdentity> change) {
         NodeIdentity known = identity();
         if (known != null) {
@@ -158,7 +158,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Empties the directory of a node that the cluster did not let in. It has nothing of its own.
+     * Deletes the groups and the identity of a node that was refused admission and so has no data.
      */
     public void forget() {
         try {
@@ -216,7 +216,9 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Refuses the directory for good, also when nobody is there who knows why. */
+    /**
+     * Marks the directory as permanently unusable, so that later starts need no peer to detect it.
+     */
     public void refuse(NodeIdentity identity, String why) {
         Path file = directory.resolve("refused");
         String text = identity.incarnation() + "\n" + why + "\n";

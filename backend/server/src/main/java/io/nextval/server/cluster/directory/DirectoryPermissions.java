@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Keeps everybody but its owner out of a data directory: snapshots hold verifiers of passwords. */
+/**
+ * Restricts a data directory to its owner, because snapshots contain password verifiers. Called by
+ * {@link DataDirectory#open}.
+ */
 final class DirectoryPermissions {
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryPermissions.class);
     private static final Set<PosixFilePermission> OWNER =
             PosixFilePermissions.fromString("rwx------");
 
-    /**
-     * What may be in a data directory, see {@link DataDirectory}, and at the root of a file system.
-     */
-    private static final List<String> OURS =
+    /** The files of a {@link DataDirectory}, and those at the root of an empty file system. */
+    private static final List<String> EXPECTED_FILES =
             List.of(
                     "lock",
                     "node.properties",
@@ -37,7 +38,7 @@ final class DirectoryPermissions {
 
     private DirectoryPermissions() {}
 
-    /** Creates the directory if need be, and closes it to others where the system knows of them. */
+    /** Creates the directory if necessary, and sets mode 700 if the file system supports it. */
     static void create(Path directory) throws IOException {
         Files.createDirectories(directory);
         PosixFileAttributeView view =
@@ -45,7 +46,7 @@ final class DirectoryPermissions {
         if (view == null || OWNER.containsAll(view.readAttributes().permissions())) {
             return;
         }
-        if (!isOurs(directory)) {
+        if (!isDedicated(directory)) {
             LOG.warn(
                     "the data directory {} is accessible to other users and contains unrelated"
                             + " files; choose a dedicated directory with --data",
@@ -63,10 +64,10 @@ final class DirectoryPermissions {
         }
     }
 
-    /** False for a directory that others need too, as /tmp. */
-    private static boolean isOurs(Path directory) throws IOException {
+    /** False for a shared directory such as /tmp. */
+    private static boolean isDedicated(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.allMatch(file -> OURS.contains(file.getFileName().toString()));
+            return files.allMatch(file -> EXPECTED_FILES.contains(file.getFileName().toString()));
         }
     }
 }

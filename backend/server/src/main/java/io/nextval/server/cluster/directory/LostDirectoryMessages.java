@@ -7,21 +7,21 @@ import io.nextval.server.config.StartupException;
 import java.util.Map;
 
 /**
- * What an operator is told whose node lost its data directory, or a part of it: how the node is
- * replaced. Stateless.
+ * Builds the error for a data directory that is lost, incomplete or stale, with instructions for
+ * replacing the node. Stateless.
  */
 public final class LostDirectoryMessages {
     private LostDirectoryMessages() {}
 
     /**
-     * The reason why the node does not start.
+     * Returns the error that stops the node.
      *
-     * @param config of the node
-     * @param nodes where the nodes of the cluster were found last, this one included or not
-     * @param what is wrong with the directory
+     * @param nodes the last known addresses of the cluster's nodes; may include this node
+     * @param problem what is wrong with the directory, as a predicate such as "is empty"
      */
-    public static StartupException of(NodeConfig config, Map<String, HostPort> nodes, String what) {
-        String others =
+    public static StartupException of(
+            NodeConfig config, Map<String, HostPort> nodes, String problem) {
+        String remedy =
                 nodes.values().stream()
                         .filter(address -> !address.equals(config.raft()))
                         .findFirst()
@@ -34,10 +34,10 @@ public final class LostDirectoryMessages {
                 "the data directory "
                         + config.data()
                         + " "
-                        + what
+                        + problem
                         + "; serving from it, or from a copy or a backup of it, could issue"
                         + " numbers twice. "
-                        + others);
+                        + remedy);
     }
 
     private static String replacement(NodeConfig config, HostPort other) {

@@ -12,40 +12,43 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives the leads of a node that is about to stop to others, so that no caller waits for an
- * election by those that remain. Blocks for a few seconds at most; what nobody takes in time, or
- * can take, is left to them.
+ * Transfers the leaderships of a node that is shutting down, so that clients need not wait for an
+ * election. Called by the thread that closes the node; blocks for a few seconds at most. A group
+ * that is not transferred in that time holds an election.
  */
 public final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
 
-    /** No lead is offered later; one that is offered to a node that stands still takes 3 s more. */
-    private static final long OFFER_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    /** No transfer starts after this time. A transfer to an unresponsive node takes 3 s more. */
+    private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private LeadershipTransfer() {}
 
-    /** One group after the other: the rest are served meanwhile. */
-    public static void of(RaftNode raft, String id) {
-        long end = System.nanoTime() + OFFER_NANOS_MAX;
+    /** Transfers one group at a time, so that the other groups keep serving. */
+    public static void transferAll(RaftNode raft, String id) {
+        long deadline = System.nanoTime() + START_NANOS_MAX;
         for (GroupReplica replica : raft.replicas()) {
-            for (String heir : heirs(replica, id)) {
-                if (!replica.leading() || System.nanoTime() - end > 0) {
+            for (String target : targets(replica, id)) {
+                if (!replica.leading() || System.nanoTime() - deadline > 0) {
                     break;
                 }
-                if (raft.caughtUp(replica, heir) && raft.transfer(replica, heir)) {
-                    LOG.info("group {}: transferred leadership to {}", replica.group(), heir);
+                if (raft.caughtUp(replica, target) && raft.transfer(replica, target)) {
+                    LOG.info("group {}: transferred leadership to {}", replica.group(), target);
                     break;
                 }
             }
         }
     }
 
-    /** The other members; two groups that this node led by plan begin with different ones. */
-    private static List<String> heirs(GroupReplica replica, String id) {
-        List<String> heirs = new ArrayList<>(replica.members());
-        int turn = replica.group() / Math.max(1, heirs.size());
-        heirs.remove(id);
-        Collections.rotate(heirs, turn);
-        return heirs;
+    /**
+     * The other voters, rotated so that groups with the same preferred leader start at different
+     * ones.
+     */
+    private static List<String> targets(GroupReplica replica, String id) {
+        List<String> targets = new ArrayList<>(replica.members());
+        int rotation = replica.group() / Math.max(1, targets.size());
+        targets.remove(id);
+        Collections.rotate(targets, rotation);
+        return targets;
     }
 }

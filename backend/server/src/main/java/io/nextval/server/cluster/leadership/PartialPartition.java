@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Moves leaderships off this node when it cannot hear the leader of some group, but another node
- * hears all. The thread of {@link io.nextval.server.cluster.MaintenanceLoop} only.
+ * hears all. Called by the maintenance thread.
  *
  * <p>Raft keeps each group available on its own: in a partial partition, two leaders can each have
  * a quorum and still not reach each other. Whatever needs both then waits for the repair: tasks,

@@ -17,11 +17,13 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Which other nodes are fit to take a lead now, as they say themselves. One that has just started
- * has the log soon, but has yet to apply it, and to compile its code; callers would wait for both.
- * One whose disk is overdue could commit nothing, nor could one that cannot {@link
- * VoterReachability reach} a quorum. {@link #canLead} and {@link #connected} block for a moment;
- * the rest may be called from any thread.
+ * Asks the other nodes which groups they can lead now, and answers the same request for this node.
+ * {@link #canLead} and {@link #connected} block briefly; the other methods are thread-safe and do
+ * not block.
+ *
+ * <p>A node that has just started receives the log quickly, but must still apply it and compile its
+ * code, and clients would wait for both. A node with an overdue fsync, or one that cannot
+ * {@linkplain VoterReachability reach a quorum}, could commit nothing.
  */
 public final class TransferCandidates {
     private static final Logger LOG = LoggerFactory.getLogger(TransferCandidates.class);
@@ -34,14 +36,14 @@ public final class TransferCandidates {
     private static final String PARTIAL = "partial";
 
     private final PeerStatusExchange others;
-    private final VoterReachability voterReachability;
+    private final VoterReachability reachability;
     private final List<GroupReplica> groups;
     private final BooleanSupplier diskOverdue;
-    private volatile boolean practised;
+    private volatile boolean warmedUp;
     private volatile long declineUntilNanos = System.nanoTime();
 
     /**
-     * @param groups of this node
+     * @param groups this node's replicas
      */
     public TransferCandidates(
             String id,
@@ -49,15 +51,15 @@ public final class TransferCandidates {
             List<GroupReplica> groups,
             BooleanSupplier diskOverdue) {
         this.others = others;
-        this.voterReachability = new VoterReachability(id, others);
+        this.reachability = new VoterReachability(id, others);
         this.groups = groups;
         this.diskOverdue = diskOverdue;
-        others.answerWith(PeerStatusExchange.WHICH_LEADS, this::own);
+        others.answerWith(PeerStatusExchange.WHICH_LEADS, this::localStatus);
     }
 
-    /** This node has run for a while and done what costs time when it is done first. */
+    /** Records that this node has finished its warm-up and may be offered leaderships. */
     public void markWarmedUp() {
-        practised = true;
+        warmedUp = true;
     }
 
     /** Whether this node hears a leader in every group. */
@@ -70,34 +72,22 @@ public final class TransferCandidates {
         declineUntilNanos = nanos;
     }
 
-    /** The groups that this node is fit to lead, as in {@code groups 0 2 connected}. */
-    private String own() {
-        boolean able =
-                practised
+    /** The groups that this node can lead, as in {@code groups 0 2 connected}. */
+    private String localStatus() {
+        boolean eligible =
+                warmedUp
                         && !diskOverdue.getAsBoolean()
                         && System.nanoTime() - declineUntilNanos >= 0;
+        boolean connected = hearsAllLeaders() && groups.stream().allMatch(reachability::hasQuorum);
         return groups.stream()
-                .filter(
-                        replica ->
-                                voterReachability.hasQuorum(replica) && able && replica.keepsUp())
+                .filter(replica -> reachability.hasQuorum(replica) && eligible && replica.keepsUp())
                 .map(replica -> " " + replica.group())
-                .collect(
-                        Collectors.joining(
-                                "",
-                                "groups",
-                                " "
-                                        + (hearsAllLeaders()
-                                                        && groups.stream()
-                                                                .allMatch(
-                                                                        voterReachability
-                                                                                ::hasQuorum)
-                                                ? CONNECTED
-                                                : PARTIAL)));
+                .collect(Collectors.joining("", "groups", " " + (connected ? CONNECTED : PARTIAL)));
     }
 
     /**
-     * Whether a node says that it is fit to lead a group; one of the first release always is. A
-     * node that misses a leader is not, unless this node misses one too.
+     * Whether a node reports that it can lead a group; a node of the first release always can. A
+     * node that cannot hear some leader is excluded, unless the same holds for this node.
      */
     public boolean canLead(String node, GroupReplica replica) {
         List<String> words =

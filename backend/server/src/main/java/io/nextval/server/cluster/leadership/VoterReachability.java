@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Whether this node can send requests to the voters of a group. A follower only answers, so it does
- * not notice that its own connections fail; as a leader it would stop the group. Any thread; never
- * blocks. It asks the other nodes only while somebody wants to know.
+ * Tracks whether this node can send requests to a quorum of a group's voters. A follower only
+ * replies, so it does not notice that its outgoing connections fail; as leader it would stall the
+ * group. Called by {@link TransferCandidates}. Thread-safe and non-blocking; probes the peers only
+ * while it is being queried.
  */
 final class VoterReachability {
     private static final long ANSWER_MILLIS = 1_500;
@@ -23,7 +24,7 @@ final class VoterReachability {
     private final String id;
     private final PeerStatusExchange others;
 
-    /** When the latest question was sent that each other node has answered. */
+    /** For each peer, the send time of the latest probe that it answered. */
     private final Map<String, Long> reachedNanos = new ConcurrentHashMap<>();
 
     private final AtomicLong askNotBefore = new AtomicLong(System.nanoTime());
@@ -33,7 +34,9 @@ final class VoterReachability {
         this.others = others;
     }
 
-    /** False also if nobody has asked lately; then it knows a moment later. */
+    /**
+     * Also false if there was no recent call; the probe that this call starts updates the result.
+     */
     boolean hasQuorum(GroupReplica group) {
         long now = System.nanoTime();
         long due = askNotBefore.get();
@@ -49,7 +52,7 @@ final class VoterReachability {
         return 2 * (reached + (voters.contains(id) ? 1 : 0)) > voters.size();
     }
 
-    /** Any question does that makes no node ask in turn. */
+    /** Probes with a request that does not make the peer probe in turn. */
     private void ask(long now) {
         others.ask(PeerStatusExchange.WHICH_HEAP, ANSWER_MILLIS)
                 .forEach(

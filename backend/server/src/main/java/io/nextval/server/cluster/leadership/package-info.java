@@ -1,4 +1,12 @@
-/** Transfers leadership away from a node that stops or is partly partitioned. */
+/**
+ * Moves the leadership of groups between nodes: to the preferred leader ({@code LeaderBalancer}),
+ * away from a node that is shutting down ({@code LeadershipTransfer}), and away from a node that is
+ * partially partitioned ({@code PartialPartition}).
+ *
+ * <p>Transfers affect only availability, never safety. A failed transfer stalls its group for
+ * seconds, so the target must have caught up; {@code TransferCandidates} also asks it whether it
+ * can lead.
+ */
 @NullMarked
 package io.nextval.server.cluster.leadership;
 

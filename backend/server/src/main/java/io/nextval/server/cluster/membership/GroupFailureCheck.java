@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Stops the node when Ratis has closed one of its groups, which only a restart repairs. Ratis also
- * closes the groups of a removed node, so the peers are asked first. Called by the maintenance
+ * Stops the node when Ratis has closed one of its groups, which only a restart repairs. Ratis may
+ * also close the groups of a removed node, so the peers are asked first. Called by the maintenance
  * thread.
  */
 public final class GroupFailureCheck {

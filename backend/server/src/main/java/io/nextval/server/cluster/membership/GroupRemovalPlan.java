@@ -10,12 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one group does when a node leaves: the steps of {@link GroupLayout}, tried on paper. Each of
- * them takes an answer of a majority before it and of a majority after it; without, the group would
- * stand still.
+ * Simulates the {@link GroupLayout} steps that remove a node from one group. Each step needs a
+ * quorum of the voters both before and after it; otherwise the group would stall. Used by {@link
+ * NodeRemovalPlan}; not thread-safe.
  */
 final class GroupRemovalPlan {
-    /** More than any cluster takes. */
+    /** More steps than any cluster needs. */
     private static final int STEPS_MAX = 1_000;
 
     private static final String RECOVERY =
@@ -29,7 +29,7 @@ final class GroupRemovalPlan {
     private GroupPeers now;
 
     /**
-     * @param cluster in which the node is marked as leaving
+     * @param cluster the cluster, with the node marked as leaving
      */
     GroupRemovalPlan(String node, NodeRemovalPlan.Group group, NodeRemovalPlan.Cluster cluster) {
         this.node = node;
@@ -45,12 +45,12 @@ final class GroupRemovalPlan {
         this.now = group.peers();
     }
 
-    /** Takes all steps; returns what is in the way, null if nothing is. */
-    NodeRemovalPlan.@Nullable Blocked take() {
+    /** Simulates all steps; returns what blocks the removal, or null. */
+    NodeRemovalPlan.@Nullable Blocked simulate() {
         if (now.voters().isEmpty()) {
             return new NodeRemovalPlan.Blocked(
                     "this node does not have " + name() + " yet", "Try again in a moment.");
-        } else if (spare() < 0) {
+        } else if (tolerableFailures() < 0) {
             NodeRemovalPlan.Blocked lost = blocked(" has no quorum", now.voters(), false);
             return new NodeRemovalPlan.Blocked(lost.cause(), lost.remedy() + RECOVERY);
         } else if (!now.settled()) {
@@ -64,7 +64,7 @@ final class GroupRemovalPlan {
                 break;
             }
             now = next;
-            if (spare() < 0) {
+            if (tolerableFailures() < 0) {
                 return blocked(" would have no quorum without " + node, now.voters(), true);
             }
         }
@@ -73,7 +73,7 @@ final class GroupRemovalPlan {
                 : null;
     }
 
-    /** Who leads from here on: a leader that leaves hands over before, if anybody can take it. */
+    /** The leader for the next step. A leaving leader transfers leadership first, if it can. */
     private String leader() {
         return now.voters().stream()
                 .filter(member -> staying.contains(member) && answers(member))
@@ -85,28 +85,28 @@ final class GroupRemovalPlan {
         return cluster.heard().contains(PeerIds.node(peer));
     }
 
-    /** How many more of the members may fail; less than 0 if there is no majority. */
-    int spare() {
+    /** How many more voters may fail; negative if there is no quorum. */
+    int tolerableFailures() {
         long answering = now.voters().stream().filter(this::answers).count();
         return (int) answering - (now.voters().size() / 2 + 1);
     }
 
     private NodeRemovalPlan.Blocked blocked(String what, List<String> needed, boolean orRemoved) {
-        List<String> silent =
+        List<String> unreachable =
                 needed.stream().filter(peer -> !answers(peer)).map(PeerIds::node).toList();
         return new NodeRemovalPlan.Blocked(
                 name()
                         + what
                         + ": "
-                        + NodeNames.and(silent)
-                        + (silent.size() == 1 ? " does not answer" : " do not answer"),
+                        + NodeNames.and(unreachable)
+                        + (unreachable.size() == 1 ? " does not answer" : " do not answer"),
                 "Start "
-                        + NodeNames.or(silent)
+                        + NodeNames.or(unreachable)
                         + " again"
-                        + (orRemoved ? ", or remove " + silent.get(0) + " first." : "."));
+                        + (orRemoved ? ", or remove " + unreachable.get(0) + " first." : "."));
     }
 
-    /** What the group does, in a line; once the steps are taken. */
+    /** Summarizes the result in one line; call it after {@link #simulate}. */
     String line() {
         boolean leads = group.leader().equals(node);
         List<String> members = now.voters().stream().map(PeerIds::node).toList();

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Called by the thread of {@link MembershipController} only; never blocks.
  */
 final class LegacyVoterDetector {
-    /** Their default number of voters. */
+    /** The default number of voters in those versions. */
     static final int VOTERS = 3;
 
     private static final long ANSWER_MILLIS = 2_000;
@@ -36,7 +36,10 @@ final class LegacyVoterDetector {
         others.answerWith(PeerStatusExchange.DEFAULT_VOTERS, () -> ControlRequestHandler.YES);
     }
 
-    /** False only if a recent poll of all other nodes found none. Starts a poll if one is due. */
+    /**
+     * Whether such a node may be running: false only if a recent poll of all other nodes found
+     * none. Starts a poll if one is due.
+     */
     boolean possible() {
         long now = System.nanoTime();
         long age = now - askedNanos;

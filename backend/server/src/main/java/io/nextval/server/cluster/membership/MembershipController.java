@@ -38,15 +38,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Has the members of the groups follow the catalog, which says who belongs to the cluster: the
- * leader of a group adds, promotes and removes nodes there, one step after the other, by {@link
- * GroupLayout}, and replaces dead voters by {@link VoterReplacement}. Each node keeps the addresses
- * of the others, and ends when it was removed.
+ * Reconciles the Raft configuration of each group with the catalog's list of nodes. The group's
+ * leader adds, promotes and removes nodes one step at a time according to {@link GroupLayout}, and
+ * replaces dead voters according to {@link VoterReplacement}. On every node, the controller also
+ * tracks the peers' addresses and stops the node once it has been removed.
  *
- * <p>All that must survive is in the logs. Whoever leads looks what the next step is and asks for
- * it, as often as it takes, so it does not matter when a node dies.
+ * <p>All durable state is in the Raft logs. The current leader determines the next step and retries
+ * until it succeeds, so a node may fail at any point.
  *
- * <p>One thread of its own, since a change may wait until a new node has the whole log.
+ * <p>Runs on its own thread, because a change may block until a new node has the whole log.
  */
 public final class MembershipController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipController.class);
@@ -58,7 +58,8 @@ public final class MembershipController implements AutoCloseable {
     private final ServerTls tls;
 
     /**
-     * Of all nodes, and of those that were removed since the start, which ask whether they were.
+     * The hosts that may connect: those of all nodes, and those of nodes removed since this start,
+     * which still ask whether they were removed.
      */
     private final Set<String> hosts = new TreeSet<>();
 
@@ -68,8 +69,8 @@ public final class MembershipController implements AutoCloseable {
     private final ScheduledExecutorService thread;
     private volatile NodeIdentity identity;
 
-    /** Where the nodes are, as the catalog said last. */
-    private @Nullable Map<String, HostPort> told;
+    /** The nodes' addresses as last read from the catalog. */
+    private @Nullable Map<String, HostPort> catalogAddresses;
 
     /** What this node has observed of its peers since it began to lead a group. */
     private record Leadership(long sinceNanos, FailureDetector detector) {}
@@ -95,26 +96,26 @@ public final class MembershipController implements AutoCloseable {
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("membership"));
         var unused =
                 thread.scheduleWithFixedDelay(
-                        this::work, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                        this::reconcile, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Where the nodes of the cluster are found, by the names of {@link PeerIds}. Any thread. */
+    /** The addresses of the cluster's nodes, by {@linkplain PeerIds peer id}. Thread-safe. */
     public Map<String, HostPort> nodes() {
         return identity.peers();
     }
 
     /**
-     * What the catalog says, as of one moment.
+     * The membership according to the catalog at one moment.
      *
-     * @param expected hosts from which others are to join
+     * @param expected the hosts from which new nodes may join
      * @param replicas a value of {@link Replicas}
-     * @param formed whether all nodes of the new cluster are in it; before that, one that it does
-     *     not know has not left
+     * @param formed whether all initial nodes are registered; before that, a node that is missing
+     *     from the catalog has not been removed
      */
     private record Plan(
             List<String> expected, List<KnownNode> nodes, int replicas, boolean formed) {
         static Plan of(GroupState catalog) {
-            // The hosts first: one is among them or, after that, among the nodes.
+            // Read the hosts first: a joining node moves from the hosts to the nodes.
             return new Plan(
                     catalog.expectedHosts(),
                     catalog.knownNodes(),
@@ -127,11 +128,11 @@ public final class MembershipController implements AutoCloseable {
         }
     }
 
-    private void work() {
+    private void reconcile() {
         try {
             GroupReplica catalog = raft.replicas().get(0);
-            Plan believed = Plan.of(catalog.state());
-            find(believed, catalog.hasAppliedTerm());
+            Plan localPlan = Plan.of(catalog.state());
+            updateAddresses(localPlan, catalog.hasAppliedTerm());
             for (GroupReplica replica : raft.replicas()) {
                 if (replica.demoted()) {
                     LOG.info("group {}: this node is now a learner", replica.group());
@@ -141,17 +142,17 @@ public final class MembershipController implements AutoCloseable {
                     observe(replica);
                 }
             }
-            // Nodes of the first release cannot: they end, or meet commands that they do not know.
+            // First-release nodes cannot be learners: they exit, or meet unknown commands.
             boolean allCanLearn = catalog.state().knowsMembers();
             for (GroupReplica replica : raft.replicas()) {
-                if (allCanLearn && replica.leading() && next(replica, believed) != null) {
+                if (allCanLearn && replica.leading() && next(replica, localPlan) != null) {
                     change(replica);
                 }
             }
             if (catalog.leading()) {
-                forgetWhoLeft(catalog, believed);
+                forgetRemovedNodes(catalog, localPlan);
             }
-            endIfRemoved(believed);
+            stopIfRemoved(localPlan);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
@@ -160,12 +161,12 @@ public final class MembershipController implements AutoCloseable {
     }
 
     /**
-     * Keeps the addresses of all nodes, for this start and the next. What the catalog said before
-     * this start is no news: who has answered since is where it answered.
+     * Updates and persists the addresses of all nodes. An address that the catalog held before this
+     * start does not override one at which the peer has answered since.
      *
-     * @param current false while the catalog may lack what others have of it
+     * @param current false while this node's replica of the catalog may be behind
      */
-    private void find(Plan plan, boolean current) {
+    private void updateAddresses(Plan plan, boolean current) {
         Map<String, HostPort> found = new TreeMap<>();
         for (KnownNode node : plan.nodes()) {
             found.put(PeerIds.of(node), HostPort.parse(node.record().raftAddress()));
@@ -178,12 +179,12 @@ public final class MembershipController implements AutoCloseable {
             return;
         }
         Map<String, HostPort> moved = new TreeMap<>(found);
-        if (told == null) {
+        if (catalogAddresses == null) {
             moved.keySet().removeIf(peer -> raft.address(peer) != null);
         } else {
-            moved.entrySet().removeAll(told.entrySet());
+            moved.entrySet().removeAll(catalogAddresses.entrySet());
         }
-        told = found;
+        catalogAddresses = found;
         raft.find(moved);
         if (!found.equals(identity.peers())) {
             identity = identity.withPeers(found);
@@ -258,9 +259,9 @@ public final class MembershipController implements AutoCloseable {
     }
 
     /**
-     * The catalog gives a node its vote as the last group, when the others have no change under way
-     * for which they need a majority of those before it. Whoever is about to stop the next node
-     * looks there whether all is well. A leader that leaves does not wait: see {@link #staying}.
+     * The catalog promotes a node last, once the other groups have no change in progress that needs
+     * a quorum of their old voters. Operators check the catalog's voters before they stop the next
+     * node. A leaving leader does not wait: see {@link #staying}.
      */
     private boolean mayVote(GroupReplica in, String peer, Plan plan) {
         return in.group() != GroupState.CATALOG_GROUP
@@ -272,10 +273,10 @@ public final class MembershipController implements AutoCloseable {
     }
 
     /**
-     * The nodes that are to be in a group. The catalog keeps one that leaves until no other group
-     * has it: it must know that it is to give up what it leads. Only another node can tell when
-     * that is, because a group need not send a node the entry that removes it. So a leader that
-     * leaves hands the catalog over first.
+     * The nodes that should remain in a group. The catalog keeps a leaving node until no other
+     * group has it, because the node must learn that it has to transfer its leaderships. Only
+     * another node can tell when that is: a group need not send a node the entry that removes it.
+     * So a leaving leader transfers the catalog first.
      */
     private List<String> staying(GroupReplica replica, Plan plan) {
         List<String> staying = new ArrayList<>(plan.staying());
@@ -296,7 +297,7 @@ public final class MembershipController implements AutoCloseable {
                 .allMatch(in -> in.settled() && !in.has(peer));
     }
 
-    /** Only what the catalog's majority says is good enough to change a group. */
+    /** Changes a group, but only on the basis of a linearizable read of the catalog. */
     private void change(GroupReplica replica) throws InterruptedException, IOException {
         Plan plan;
         try {
@@ -304,7 +305,7 @@ public final class MembershipController implements AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException("the catalog does not answer", e);
         }
-        find(plan, true);
+        updateAddresses(plan, true);
         GroupPeers now = replica.peers();
         GroupPeers next = next(replica, plan);
         if (next != null) {
@@ -329,8 +330,10 @@ public final class MembershipController implements AutoCloseable {
         }
     }
 
-    /** A node that leaves is forgotten when no group has it any more, the catalog's as the last. */
-    private void forgetWhoLeft(GroupReplica catalog, Plan plan) {
+    /**
+     * Deletes a leaving node from the catalog once it is in no group, including the catalog group.
+     */
+    private void forgetRemovedNodes(GroupReplica catalog, Plan plan) {
         for (KnownNode node : plan.nodes()) {
             String peer = PeerIds.of(node);
             if (node.leaving()
@@ -347,10 +350,10 @@ public final class MembershipController implements AutoCloseable {
     }
 
     /**
-     * A node that was removed does not hear it from the groups, which talk to it no more: it asks
-     * others, when it knows that it is to leave, or when a group has no leader or has ended.
+     * Stops this node if it was removed. The groups no longer contact a removed node, so it asks
+     * its peers whenever it is marked as leaving, or a group has no leader or is closed.
      */
-    private void endIfRemoved(Plan plan) {
+    private void stopIfRemoved(Plan plan) {
         boolean asks =
                 plan.nodes().stream()
                                 .anyMatch(

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What follows when a node is told to leave the cluster, or what is in its way: a pure function of
- * what the catalog's leader knows.
+ * The result of a dry run of ALTER CLUSTER REMOVE NODE: either the steps, or what blocks the
+ * removal. A pure function of what the catalog's leader knows.
  */
 public sealed interface NodeRemovalPlan {
 
     /**
-     * The cluster as it is.
+     * The current state of the cluster.
      *
-     * @param replicas how many members a sequencer group is to have
-     * @param heard ids of the nodes that answer
-     * @param groups all groups, the catalog among them
+     * @param replicas the target number of voters per sequencer group
+     * @param heard the ids of the nodes that respond
+     * @param groups all groups, including the catalog
      */
     record Cluster(List<KnownNode> nodes, int replicas, Set<String> heard, List<Group> groups) {}
 
@@ -32,7 +32,7 @@ public sealed interface NodeRemovalPlan {
      */
     record Group(int number, GroupPeers peers, String leader) {}
 
-    /** What a person is told, line by line. */
+    /** The plan as lines of text for the operator. */
     List<String> lines();
 
     /** The node can leave, in these steps. */
@@ -51,14 +51,14 @@ public sealed interface NodeRemovalPlan {
         }
     }
 
-    /** What follows when the node with this id is told to leave. */
+    /** Plans the removal of the node with this id. */
     static NodeRemovalPlan of(String node, Cluster cluster) {
         Blocked blocked = blocked(node, cluster.nodes());
         if (blocked != null) {
             return blocked;
         }
         List<KnownNode> nodes =
-                cluster.nodes().stream().map(n -> isCalled(node, n) ? n.left() : n).toList();
+                cluster.nodes().stream().map(n -> hasId(node, n) ? n.left() : n).toList();
         Cluster without = new Cluster(nodes, cluster.replicas(), cluster.heard(), cluster.groups());
         boolean answers = cluster.heard().contains(node);
         List<String> lines = new ArrayList<>();
@@ -66,12 +66,12 @@ public sealed interface NodeRemovalPlan {
         int spare = Integer.MAX_VALUE;
         for (Group group : cluster.groups()) {
             GroupRemovalPlan steps = new GroupRemovalPlan(node, group, without);
-            blocked = steps.take();
+            blocked = steps.simulate();
             if (blocked != null) {
                 return blocked;
             }
             lines.add("  " + steps.line());
-            spare = Math.min(spare, steps.spare());
+            spare = Math.min(spare, steps.tolerableFailures());
         }
         lines.add(
                 answers
@@ -86,13 +86,13 @@ public sealed interface NodeRemovalPlan {
         return new Possible(List.copyOf(lines));
     }
 
-    private static boolean isCalled(String id, KnownNode node) {
+    private static boolean hasId(String id, KnownNode node) {
         return node.record().id().equals(id);
     }
 
-    /** What is in the way whatever the groups are like. */
+    /** Returns an obstacle that does not depend on the state of the groups, or null. */
     private static @Nullable Blocked blocked(String node, List<KnownNode> nodes) {
-        List<KnownNode> others = nodes.stream().filter(n -> !isCalled(node, n)).toList();
+        List<KnownNode> others = nodes.stream().filter(n -> !hasId(node, n)).toList();
         List<String> ids = others.stream().map(n -> n.record().id()).toList();
         if (others.size() == nodes.size()) {
             return new Blocked(

@@ -34,34 +34,35 @@ import java.util.concurrent.TimeUnit;
 public final class BudgetController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BudgetController.class);
     private static final long TICK_MILLIS = 100;
-    private static final int TICKS_PER_LOOK = 10;
+    private static final int TICKS_PER_REPORT = 10;
 
     /** A sweep that frees so many keys, or a sixteenth of all, is followed by another at once. */
     private static final int KEYS_WORTH_SWEEPING = 4_096;
 
     private final ClusterView view;
-    private final HeapPlan own;
-    private final MemoryMonitor watch;
+    private final HeapPlan localPlan;
+    private final MemoryMonitor monitor;
     private final List<Proposals> groups = new ArrayList<>();
     private final ScheduledExecutorService thread;
     private @Nullable HeapSurvey survey;
     private long ticks;
     private boolean failed;
 
-    /** What this node proposed last to one group. */
+    /** The state of this node's latest proposal to one group. */
     private static final class Proposals {
         CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
         int keysBefore;
     }
 
-    /** Starts the thread, and tells other nodes this node's heap. */
+    /** Starts the thread, and reports this node's heap to peers that ask. */
     public BudgetController(ClusterView view) {
         this.view = view;
-        this.own = HeapPlan.ofNode(view.config().embedded());
-        this.watch = new MemoryMonitor(view.replicas());
+        this.localPlan = HeapPlan.ofNode(view.config().embedded());
+        this.monitor = new MemoryMonitor(view.replicas());
         view.replicas().forEach(replica -> groups.add(new Proposals()));
         view.others()
-                .answerWith(PeerStatusExchange.WHICH_HEAP, () -> Long.toString(own.heapBytes()));
+                .answerWith(
+                        PeerStatusExchange.WHICH_HEAP, () -> Long.toString(localPlan.heapBytes()));
         thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("memory-budget"));
         var unused =
                 thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
@@ -69,16 +70,16 @@ public final class BudgetController implements AutoCloseable {
 
     private void tick() {
         try {
-            boolean looks = ticks++ % TICKS_PER_LOOK == 0;
+            boolean reportDue = ticks++ % TICKS_PER_REPORT == 0;
             long heapBytes = smallestHeap();
-            HeapPlan plan = heapBytes == 0 ? own : new HeapPlan(heapBytes);
+            HeapPlan plan = heapBytes == 0 ? localPlan : new HeapPlan(heapBytes);
             List<Share> shares = view.replicas().stream().map(BudgetController::share).toList();
             long used = shares.stream().mapToLong(Share::usedBytes).sum();
             view.setFullWithoutBudget(heapBytes == 0 && used >= plan.dataBytes(shares.size()));
-            if (looks) {
-                view.setMemory(watch.look(plan));
+            if (reportDue) {
+                view.setMemory(monitor.report(plan));
             }
-            boolean sweeps = looks && isWorthSweeping(view.memory());
+            boolean sweeps = reportDue && isWorthSweeping(view.memory());
             for (GroupReplica replica : view.replicas()) {
                 // Other groups follow the catalog's log, which shows that all nodes read budgets.
                 if (heapBytes != 0
@@ -115,11 +116,11 @@ public final class BudgetController implements AutoCloseable {
             survey = null;
         } else {
             if (survey == null) {
-                survey = new HeapSurvey(view, own.heapBytes());
+                survey = new HeapSurvey(view, localPlan.heapBytes());
             }
             found = survey.poll();
         }
-        return Math.min(found != 0 ? found : loggedHeap(), own.heapBytes());
+        return Math.min(found != 0 ? found : loggedHeap(), localPlan.heapBytes());
     }
 
     private static Share share(GroupReplica replica) {
@@ -146,9 +147,9 @@ public final class BudgetController implements AutoCloseable {
                 new MemoryBudget(plan.heapBytes(), limit, plan.sideBytes(shares.size()), ceiling);
         int keys = replica.state().keyCount();
         int freed = proposals.keysBefore - keys;
-        boolean sweepsOn = freed > 0 && freed >= Math.min(keys / 16, KEYS_WORTH_SWEEPING);
+        boolean sweepAgain = freed > 0 && freed >= Math.min(keys / 16, KEYS_WORTH_SWEEPING);
         proposals.keysBefore = 0;
-        if (!next.equals(now) || sweeps || sweepsOn) {
+        if (!next.equals(now) || sweeps || sweepAgain) {
             if (replica.group() == 0 && next.heapBytes() != now.heapBytes()) {
                 LOG.info(
                         "the memory budget is {} MiB, from a smallest heap of {} MiB",

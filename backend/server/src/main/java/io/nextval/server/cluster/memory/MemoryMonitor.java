@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes the {@link MemoryReport} and logs its warnings. One thread, which must not be an event
- * loop: near a limit, it looks at every sequence now and then.
+ * Builds the {@link MemoryReport} and logs its warnings. Called by the thread of {@link
+ * BudgetController}. It must not run on an event loop: near a limit, it periodically scans every
+ * sequence.
  */
 final class MemoryMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryMonitor.class);
@@ -34,7 +35,7 @@ final class MemoryMonitor {
         this.replicas = replicas;
     }
 
-    MemoryReport look(HeapPlan plan) {
+    MemoryReport report(HeapPlan plan) {
         MemoryReport report =
                 MemoryReport.of(
                         plan,

@@ -16,24 +16,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * How the nodes tell one another how they are: this one asks all others at once, and says the same
- * of itself. Connections are made when somebody wants to know, and closed a while after the last
- * question. Any thread; nothing blocks.
+ * Sends status requests to all other nodes, and answers theirs with the registered suppliers.
+ * Connections are opened on demand and closed when idle. Thread-safe and non-blocking.
  */
 public final class PeerStatusExchange implements AutoCloseable {
-    /** What a node does right now. */
+    /** Requests a node's current status. */
     public static final String HOW_ARE_YOU = "how are you";
 
-    /** What it saw happen lately. */
+    /** Requests a node's recent events. */
     public static final String WHAT_HAPPENED = "what happened";
 
-    /** Which groups it can lead without keeping callers waiting. */
+    /** Asks which groups a node can lead without delaying clients. */
     public static final String WHICH_LEADS = "which leads do you take";
 
-    /** Whether it keeps five voters per group by default. */
+    /** Asks whether a node's default is five voters per group. */
     public static final String DEFAULT_VOTERS = "do you keep five voters";
 
-    /** How many bytes of heap it counts on. */
+    /** Requests the heap size, in bytes, on which a node bases its limits. */
     public static final String WHICH_HEAP = "which heap do you have";
 
     private static final Set<String> QUESTIONS =
@@ -42,40 +41,39 @@ public final class PeerStatusExchange implements AutoCloseable {
 
     private final Supplier<Map<String, HostPort>> nodes;
     private final ServerTls tls;
-    private final Map<String, Supplier<String>> own = new ConcurrentHashMap<>();
+    private final Map<String, Supplier<String>> suppliers = new ConcurrentHashMap<>();
     private @Nullable PeerClient client;
     private Map<String, HostPort> known = Map.of();
     private long questions;
     private boolean closed;
 
     /**
-     * @param nodes where the others are found now, by the names of {@link PeerIds}
+     * @param nodes the current addresses of the other nodes, by {@linkplain PeerIds peer id}
      */
     public PeerStatusExchange(Supplier<Map<String, HostPort>> nodes, ServerTls tls) {
         this.nodes = nodes;
         this.tls = tls;
     }
 
-    /** Gives the function that answers a question to this node, in one text; it must be quick. */
+    /** Registers the supplier of this node's answer to a request. The supplier must be fast. */
     public void answerWith(String question, Supplier<String> text) {
-        own.put(question, text);
+        suppliers.put(question, text);
     }
 
-    /** True if it is one of these questions. */
-    public static boolean isOne(String question) {
+    /** True if the text is one of the requests that this class defines. */
+    public static boolean isStatusRequest(String question) {
         return QUESTIONS.contains(question);
     }
 
-    /** What this node says; empty while it has just started. */
+    /** Returns this node's answer; empty if no supplier is registered yet. */
     public String answer(String question) {
-        Supplier<String> text = own.get(question);
+        Supplier<String> text = suppliers.get(question);
         return text == null ? "" : text.get();
     }
 
     /**
-     * Asks all others one of these questions. By the id of each node there is what it says, empty
-     * if it is up and of an older version. A future fails if its node does not answer within the
-     * time.
+     * Sends a request to all other nodes and returns their answers by node id. A node of an older
+     * version answers with an empty string. A future fails if its node does not answer in time.
      */
     public synchronized Map<String, CompletableFuture<String>> ask(
             String question, long millisMax) {
@@ -98,11 +96,11 @@ public final class PeerStatusExchange implements AutoCloseable {
                                         asked.questioned(peer, question, millisMax)));
         long last = ++questions;
         CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
-                .execute(() -> closeUnlessAsked(last));
+                .execute(() -> closeIfIdle(last));
         return answers;
     }
 
-    private synchronized void closeUnlessAsked(long last) {
+    private synchronized void closeIfIdle(long last) {
         if (questions == last) {
             closeClient();
         }

@@ -27,14 +27,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Works on the catalog's tasks while this node leads the catalog group, on one thread of its own:
- * has the groups prepare, has the catalog decide, has the groups finish, has the catalog note that.
+ * Coordinates cross-group transactions (tasks) while this node leads the catalog. The groups
+ * prepare, the catalog logs the decision, the groups finish, and the catalog logs the completion.
+ * Runs on its own thread; the public methods are thread-safe.
  *
- * <p>All that must survive is in the logs; this thread only looks which step is next and asks for
- * it, as often as it takes. Each step may be asked for again by anybody at any time without harm,
- * so it does not matter when a leader dies, nor if two nodes believe to lead.
- *
- * <p>Any thread may call the public methods.
+ * <p>All durable state is in the Raft logs. The coordinator only determines the next step and
+ * proposes it until it succeeds. Every step is idempotent, so a leader may fail at any point, and
+ * two nodes may act as coordinator at once.
  */
 public final class TwoPhaseCommitCoordinator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TwoPhaseCommitCoordinator.class);
@@ -53,15 +52,15 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("two-phase-commit"));
         var unused =
                 thread.scheduleWithFixedDelay(
-                        this::work, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                        this::runSteps, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
-     * The outcome of a task for the client that started it: {@link Answer.Done}, {@link
-     * Answer.Rejected}, or {@link Answer.Held} by the catalog group's log time. Fails with {@link
-     * GroupUnavailableException} if this node does not lead the catalog group, or stops to before
-     * the task is done; the client asks the new leader then, under the same ticket. Completes on a
-     * thread that must not be blocked.
+     * Returns the outcome of a task for the client that started it: {@link Answer.Done}, {@link
+     * Answer.Rejected}, or {@link Answer.Held} in the catalog's log time. Fails with {@link
+     * GroupUnavailableException} if this node is not the catalog's leader or loses leadership
+     * first; the client then retries on the new leader with the same ticket. Completes on a thread
+     * that must not block.
      */
     public CompletableFuture<Answer> await(long taskId) {
         if (!catalog.leading()) {
@@ -70,20 +69,20 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         CompletableFuture<Answer> outcome =
                 waiting.computeIfAbsent(taskId, id -> new CompletableFuture<>());
         try {
-            thread.execute(this::work);
+            thread.execute(this::runSteps);
         } catch (RejectedExecutionException e) {
             outcome.completeExceptionally(notLeading());
         }
         return outcome;
     }
 
-    private void work() {
+    private void runSteps() {
         try {
             if (catalog.leading()) {
                 while (step()) {
                     LOG.trace("completed a step of a task");
                 }
-                answerLeftOver();
+                answerCompletedTasks();
             } else {
                 for (CompletableFuture<Answer> outcome : waiting.values()) {
                     outcome.completeExceptionally(notLeading());
@@ -97,7 +96,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         }
     }
 
-    /** Takes the current task one step further; false if there is none or it did not work out. */
+    /** Advances the current task by one step; false if there is no task or the step failed. */
     private boolean step() throws InterruptedException {
         TaskInfo task = catalog.state().currentTask();
         if (task == null || !catalog.leading() || thread.isShutdown()) {
@@ -116,7 +115,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
             findings.add(prepared.finding());
         }
         return !findings.isEmpty()
-                && !inCatalog(new Command.DecideTask(task.id(), findings)).isEmpty();
+                && !proposeToCatalog(new Command.DecideTask(task.id(), findings)).isEmpty();
     }
 
     private boolean finish(TaskInfo task) throws InterruptedException {
@@ -125,7 +124,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
             LOG.debug("task {}: a group cannot finish yet: {}", task.id(), answers);
             return false;
         }
-        for (Answer outcome : inCatalog(new Command.CompleteTask(task.id()))) {
+        for (Answer outcome : proposeToCatalog(new Command.CompleteTask(task.id()))) {
             if (!(outcome instanceof Answer.Busy)) {
                 answer(task.id(), outcome);
                 return true;
@@ -134,17 +133,17 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         return false;
     }
 
-    private List<Answer> inCatalog(Command command) throws InterruptedException {
+    private List<Answer> proposeToCatalog(Command command) throws InterruptedException {
         return order(Map.of(catalog.group(), command));
     }
 
-    /** The answers in the order of the groups' numbers; none at all if one did not answer. */
+    /** Proposes the commands and returns the answers by group number; empty if any is missing. */
     private List<Answer> order(Map<Integer, Command> commands) throws InterruptedException {
-        List<CompletableFuture<Answer>> under = new ArrayList<>();
-        commands.forEach((group, command) -> under.add(replicas.get(group).order(command)));
+        List<CompletableFuture<Answer>> pending = new ArrayList<>();
+        commands.forEach((group, command) -> pending.add(replicas.get(group).order(command)));
         List<Answer> answers = new ArrayList<>();
         try {
-            for (CompletableFuture<Answer> answer : under) {
+            for (CompletableFuture<Answer> answer : pending) {
                 answers.add(answer.get(STEP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
             }
         } catch (ExecutionException | TimeoutException e) {
@@ -161,8 +160,8 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         }
     }
 
-    /** Answers those who ask for tasks that were done before, or by another node. */
-    private void answerLeftOver() {
+    /** Answers the clients that wait for tasks which completed earlier or on another node. */
+    private void answerCompletedTasks() {
         TaskInfo current = catalog.state().currentTask();
         for (long id : waiting.keySet()) {
             if (current == null || id < current.id()) {

@@ -17,8 +17,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Has this node stand for election in a group, before Ratis' own timeout. Whether that is right
- * does not matter for safety: an election never does harm to what is committed.
+ * Starts an election on this node before Ratis' own timeout would. Used by the leader failure
+ * detectors of this package; stateless. A needless election cannot affect safety, because no
+ * election loses a committed entry.
  */
 final class Campaign {
     private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);
@@ -29,7 +30,7 @@ final class Campaign {
         return member.getInfo().isFollower() && leader.equals(member.getInfo().getLeaderId());
     }
 
-    /** How many members of the group, the leader aside, come before this node when all stand. */
+    /** This node's position in the order in which the followers campaign. */
     static int turn(RaftServer.Division member, RaftPeerId leader) {
         String own = member.getId().toString();
         return (int)
@@ -39,13 +40,10 @@ final class Campaign {
                         .count();
     }
 
-    /**
-     * Asks a member whether it would vote for this one, as candidates do before an election. The
-     * answer binds nobody.
-     */
-    static RequestVoteRequestProto question(RaftServer.Division member, RaftPeer voter) {
+    /** Builds a pre-vote request. The reply does not bind the voter. */
+    static RequestVoteRequestProto preVote(RaftServer.Division member, RaftPeer voter) {
         TermIndex last = member.getRaftLog().getLastEntryTermIndex();
-        RequestVoteRequestProto.Builder question =
+        RequestVoteRequestProto.Builder preVote =
                 RequestVoteRequestProto.newBuilder()
                         .setServerRequest(
                                 header(
@@ -55,18 +53,18 @@ final class Campaign {
                         .setCandidateTerm(member.getInfo().getCurrentTerm())
                         .setPreVote(true);
         if (last != null) {
-            question.setCandidateLastEntry(last.toProto());
+            preVote.setCandidateLastEntry(last.toProto());
         }
-        return question.build();
+        return preVote.build();
     }
 
     /**
-     * Stands, if this node still follows that leader.
+     * Starts an election if this node still follows that leader.
      *
-     * @param fate what became of the leader, for the log
-     * @param blocking for what waits for the disk
+     * @param fate what happened to the leader, for the log
+     * @param blocking runs calls that wait for the disk
      */
-    static void stand(
+    static void start(
             RaftServer server,
             RaftGroupId group,
             RaftPeerId leader,
@@ -76,7 +74,7 @@ final class Campaign {
             blocking.execute(
                     () -> {
                         try {
-                            stand(server, group, leader, fate);
+                            start(server, group, leader, fate);
                         } catch (IOException e) {
                             LOG.debug(
                                     "{}: cannot start an election although leader {} {}",
@@ -91,7 +89,7 @@ final class Campaign {
         }
     }
 
-    private static void stand(RaftServer server, RaftGroupId group, RaftPeerId leader, String fate)
+    private static void start(RaftServer server, RaftGroupId group, RaftPeerId leader, String fate)
             throws IOException {
         RaftServer.Division member = server.getDivision(group);
         TermIndex last = member.getRaftLog().getLastEntryTermIndex();
@@ -101,7 +99,7 @@ final class Campaign {
         }
     }
 
-    /** Makes the request with which a leader hands over to a follower. */
+    /** Builds the request with which a leader transfers leadership to a follower. */
     static StartLeaderElectionRequestProto request(
             RaftGroupId group, RaftPeerId leader, RaftPeerId follower, TermIndex last) {
         return StartLeaderElectionRequestProto.newBuilder()

@@ -17,10 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Has this node give up the lead of a group when so many members have been silent for two seconds
- * that it has no majority: the others elect another leader at that time, and callers here must
- * learn to go there. Ratis does the same after three to six seconds. The event loop of the Raft
- * port only.
+ * Makes a leader step down when it has not heard from a quorum for two seconds. The other voters
+ * elect a new leader at that time, and clients of this node must be redirected. Ratis does the same
+ * only after three to six seconds. Runs on the event loop of the Raft port.
  */
 public final class CheckQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(CheckQuorum.class);
@@ -30,8 +29,8 @@ public final class CheckQuorum {
     private final StepDown stepDown;
 
     /**
-     * The groups that are open, and at how many looks each had no majority since it had one. After
-     * a pause of this node the first look says nothing: the answers wait to be read.
+     * For each open group, the number of consecutive ticks without a quorum. The first tick after a
+     * pause of this process proves nothing, because replies may be waiting to be read.
      */
     private final Map<RaftGroupId, Integer> groups = new HashMap<>();
 
@@ -44,20 +43,20 @@ public final class CheckQuorum {
         groups.put(group, 0);
     }
 
-    public void look() {
+    public void tick() {
         groups.replaceAll(
-                (group, looks) -> {
-                    if (!isCutOff(group)) {
+                (group, ticks) -> {
+                    if (!lacksQuorum(group)) {
                         return 0;
                     }
-                    if (looks == 1) {
+                    if (ticks == 1) {
                         stepDown.begin(group, "no quorum responds", List.of());
                     }
-                    return looks + 1;
+                    return ticks + 1;
                 });
     }
 
-    private boolean isCutOff(RaftGroupId group) {
+    private boolean lacksQuorum(RaftGroupId group) {
         try {
             RaftServer.Division member = server.getDivision(group);
             if (!member.getInfo().isLeader()) {
@@ -70,8 +69,9 @@ public final class CheckQuorum {
                             .filter(f -> f.getLastRpcElapsedTimeMs() >= SILENCE_MILLIS)
                             .map(CheckQuorum::id)
                             .collect(Collectors.toSet());
-            long with = voters.stream().filter(v -> !silent.contains(v.getId().toString())).count();
-            return role.getRoleElapsedTimeMs() >= SILENCE_MILLIS && with * 2 <= voters.size();
+            long responding =
+                    voters.stream().filter(v -> !silent.contains(v.getId().toString())).count();
+            return role.getRoleElapsedTimeMs() >= SILENCE_MILLIS && responding * 2 <= voters.size();
         } catch (IOException e) {
             LOG.debug("{}: the group is closing", group, e);
             return false;

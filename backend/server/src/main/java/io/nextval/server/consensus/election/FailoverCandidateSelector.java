@@ -25,43 +25,44 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Has the followers of a leader whose process has ended agree on who stands for election. The event
- * loop of the Raft port only.
+ * Lets the followers of a leader whose process has exited agree on one candidate. Called by {@link
+ * LeaderExitDetector}; runs on the event loop of the Raft port.
  *
- * <p><b>Why they agree first.</b> The leader keeps a spare follower some milliseconds behind, see
- * {@link io.nextval.server.consensus.replication.PipelinedAppender}. If that one stood, the other
- * would refuse it, and after an election that failed Ratis waits for two to three seconds.
+ * <p><b>Why they agree first.</b> The leader's {@code PipelinedAppender} keeps a spare follower a
+ * few milliseconds behind. If that follower campaigned, the other would refuse its vote, and Ratis
+ * waits two to three seconds after a failed election.
  *
- * <p><b>How.</b> Each tells the others where its log ends, by the question that candidates ask
- * before an election. Whom all others have told, and who comes first by {@link
- * SplitVoteGuard#precedes}, stands at once. The answers to the questions tell the same, but who
- * answers may not have read yet all that the leader had sent; so they count only where a member has
- * told nothing for a while.
+ * <p><b>How.</b> Each follower announces the end of its log in a pre-vote request. A follower that
+ * has received all announcements and comes first by {@link SplitVoteGuard#precedes} campaigns at
+ * once. Pre-vote replies carry the same information, but their sender may not yet have read all
+ * that the leader sent. So a reply counts only if its sender has announced nothing for a while.
  */
 public final class FailoverCandidateSelector {
     private static final Logger LOG = LoggerFactory.getLogger(FailoverCandidateSelector.class);
 
-    /** All see the leader's connections end within a few milliseconds. */
+    /**
+     * When replies begin to count. All followers see the leader's connections close well before.
+     */
     private static final long ANSWERS_COUNT_MILLIS = 60;
 
-    /** Long enough for the first one's election. */
-    private static final long AGAIN_MILLIS = 300;
+    /** Long enough for the first candidate's election. */
+    private static final long RETRY_MILLIS = 300;
 
     private static final int ROUNDS = 3;
 
-    /** What was told before this node noticed that the leader has ended. */
-    private static final long MEMORY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** How long an announcement counts that arrived before this node noticed the leader's exit. */
+    private static final long ANNOUNCEMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final RaftServer server;
     private final Executor blocking;
     private final Function<RaftPeer, PeerConnection> connections;
-    private final Map<RaftGroupId, Map<String, Told>> told = new HashMap<>();
+    private final Map<RaftGroupId, Map<String, Announcement>> announcements = new HashMap<>();
     private final Map<RaftGroupId, Election> elections = new HashMap<>();
 
-    private record Told(TermIndex last, long nanos) {}
+    private record Announcement(TermIndex last, long nanos) {}
 
     /**
-     * @param blocking for what waits for the disk
+     * @param blocking runs calls that wait for the disk
      */
     public FailoverCandidateSelector(
             RaftServer server, Executor blocking, Function<RaftPeer, PeerConnection> connections) {
@@ -70,21 +71,22 @@ public final class FailoverCandidateSelector {
         this.connections = connections;
     }
 
-    /** A member asks whether this one would vote for it. */
-    public void told(RequestVoteRequestProto question) {
+    /** Records the log position in another voter's pre-vote request. */
+    public void onPreVote(RequestVoteRequestProto request) {
         RaftGroupId group =
-                RaftGroupId.valueOf(question.getServerRequest().getRaftGroupId().getId());
-        String member = question.getServerRequest().getRequestorId().toStringUtf8();
-        TermIndex last = TermIndex.valueOf(question.getCandidateLastEntry());
+                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+        String member = request.getServerRequest().getRequestorId().toStringUtf8();
+        TermIndex last = TermIndex.valueOf(request.getCandidateLastEntry());
         try {
             if (!isVoter(server.getDivision(group), member)) {
                 return;
             }
         } catch (IOException e) {
-            return; // it is not here, and Ratis says so
+            return; // the group is unknown here, which Ratis reports
         }
-        told.computeIfAbsent(group, id -> new HashMap<>())
-                .put(member, new Told(last, System.nanoTime()));
+        announcements
+                .computeIfAbsent(group, id -> new HashMap<>())
+                .put(member, new Announcement(last, System.nanoTime()));
         Election election = elections.get(group);
         if (election != null) {
             election.ends.told(member, last);
@@ -97,12 +99,12 @@ public final class FailoverCandidateSelector {
                 .anyMatch(peer -> peer.getId().toString().equals(name));
     }
 
-    /** The process of a group's leader has ended. */
-    void ended(RaftGroupId group, RaftPeerId leader, ScheduledExecutorService loop) {
-        ended(group, leader, loop, ROUNDS);
+    /** Starts the selection after the process of a group's leader has exited. */
+    void leaderExited(RaftGroupId group, RaftPeerId leader, ScheduledExecutorService loop) {
+        leaderExited(group, leader, loop, ROUNDS);
     }
 
-    private void ended(
+    private void leaderExited(
             RaftGroupId group, RaftPeerId leader, ScheduledExecutorService loop, int rounds) {
         try {
             RaftServer.Division member = server.getDivision(group);
@@ -119,15 +121,15 @@ public final class FailoverCandidateSelector {
                             election::countAnswers, ANSWERS_COUNT_MILLIS, TimeUnit.MILLISECONDS);
             unused =
                     loop.schedule(
-                            () -> ended(group, leader, loop, rounds - 1),
-                            AGAIN_MILLIS,
+                            () -> leaderExited(group, leader, loop, rounds - 1),
+                            RETRY_MILLIS,
                             TimeUnit.MILLISECONDS);
         } catch (IOException e) {
             LOG.debug("{}: the group is closing", group, e);
         }
     }
 
-    /** What this node does about one leader that has ended. */
+    /** One round of the selection on this node. */
     private final class Election {
         private final RaftServer.Division member;
         private final RaftGroupId group;
@@ -149,35 +151,35 @@ public final class FailoverCandidateSelector {
 
         void begin() {
             Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
-            Map<String, Told> before = told.getOrDefault(group, Map.of());
+            Map<String, Announcement> before = announcements.getOrDefault(group, Map.of());
             long now = System.nanoTime();
             for (RaftPeer voter : voters) {
                 String name = voter.getId().toString();
                 if (voter.getId().equals(leader)) {
                     ends.gone(name);
                 } else if (!voter.getId().equals(member.getId())) {
-                    Told known = before.get(name);
+                    Announcement known = before.get(name);
                     ends.expect(name);
-                    if (known != null && now - known.nanos < MEMORY_NANOS) {
+                    if (known != null && now - known.nanos < ANNOUNCEMENT_NANOS) {
                         ends.told(name, known.last);
                     }
                 }
             }
             for (RaftPeer voter : voters) {
                 if (!voter.getId().equals(leader) && !voter.getId().equals(member.getId())) {
-                    tell(voter);
+                    announceTo(voter);
                 }
             }
             decide();
         }
 
-        private void tell(RaftPeer voter) {
+        private void announceTo(RaftPeer voter) {
             String name = voter.getId().toString();
             connections
                     .apply(voter)
                     .call(
                             PeerCall.REQUEST_VOTE,
-                            Campaign.question(member, voter),
+                            Campaign.preVote(member, voter),
                             new PeerReply() {
                                 @Override
                                 public void received(ByteBuffer message) throws IOException {
@@ -198,7 +200,7 @@ public final class FailoverCandidateSelector {
         }
 
         void decide() {
-            stand(answersCount ? ends.firstByAnswers() : ends.first());
+            campaignIf(answersCount ? ends.firstByAnswers() : ends.first());
         }
 
         void countAnswers() {
@@ -206,12 +208,12 @@ public final class FailoverCandidateSelector {
             decide();
         }
 
-        private void stand(boolean first) {
+        private void campaignIf(boolean first) {
             if (done || !first || member.getInfo().getCurrentTerm() != term) {
                 return;
             }
             done = true;
-            Campaign.stand(server, group, leader, "has exited", blocking);
+            Campaign.start(server, group, leader, "has exited", blocking);
         }
     }
 }

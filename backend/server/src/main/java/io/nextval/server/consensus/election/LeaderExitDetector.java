@@ -29,15 +29,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Notices at once that the process of a group's leader has ended, instead of after the election
- * timeout: its connection to this node ends, and its port refuses another. Then this node stands
- * for election.
+ * Detects that a leader's process has exited, without waiting for the election timeout: its
+ * connection to this node closes, and its port refuses a new one. {@link FailoverCandidateSelector}
+ * then picks the candidate. Called on the event loop of the Raft port.
  *
- * <p>A leader that lives must not be disturbed, so a connection that ended for any other reason
- * (this node was paused and given up, the network hiccuped) is not enough. Only the operating
- * system of a process that has ended refuses connections to its port.
+ * <p>A live leader must not be disturbed, so a closed connection alone is not enough: this node may
+ * have been paused, or the network may have failed briefly. The operating system refuses
+ * connections only when the process is gone.
  *
- * <p>Where this leads to nothing, {@link LeaderSilenceDetector} does.
+ * <p>{@link LeaderSilenceDetector} covers all other leader failures.
  */
 public final class LeaderExitDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderExitDetector.class);
@@ -45,10 +45,10 @@ public final class LeaderExitDetector {
     private static final ByteString NO_GROUP = ByteString.copyFrom(new byte[16]);
 
     /**
-     * The port of a process that is ending may be open for some moments yet. It is looked at again
-     * after so long, then after twice that, and so on.
+     * The first delay between probes; it doubles each time. The port of an exiting process may stay
+     * open for a moment.
      */
-    private static final long AGAIN_MILLIS = 3;
+    private static final long RETRY_MILLIS = 3;
 
     private static final int TRIES_MAX = 5;
 
@@ -57,13 +57,13 @@ public final class LeaderExitDetector {
     private final FailoverCandidateSelector failover;
     private final Function<RaftPeerId, @Nullable RaftPeer> peers;
 
-    /** Where the last entries or heartbeat of each group came from. */
+    /** For each group, the sender of the latest entries or heartbeat. */
     private final Map<ByteString, Source> sources = new ConcurrentHashMap<>();
 
     private record Source(ByteString leader, Channel channel) {}
 
     /**
-     * @param blocking for what waits to connect
+     * @param blocking runs the blocking connection attempts
      */
     public LeaderExitDetector(
             RaftServer server,
@@ -76,7 +76,7 @@ public final class LeaderExitDetector {
         this.peers = peers;
     }
 
-    /** Entries or a heartbeat came. On the event loop. */
+    /** Records the sender of entries or a heartbeat. Called on the event loop. */
     public void heard(RaftRpcRequestProto from, Channel channel) {
         ByteString group = from.getRaftGroupId().getId();
         Source known = sources.get(group);
@@ -90,7 +90,7 @@ public final class LeaderExitDetector {
         }
     }
 
-    /** False if group or sender are none, and then Ratis refuses the call. */
+    /** False if the group id or the sender is missing, in which case Ratis rejects the call. */
     public static boolean hasIds(RaftRpcRequestProto from) {
         ByteString group = from.getRaftGroupId().getId();
         return group.size() == NO_GROUP.size()
@@ -98,22 +98,22 @@ public final class LeaderExitDetector {
                 && !from.getRequestorId().isEmpty();
     }
 
-    /** How many groups there are whose leader is known. */
+    /** The number of groups whose leader is known. */
     public int known() {
         return sources.size();
     }
 
-    /** Whether the leader that was heard of last in a group is still connected; any thread. */
+    /** Whether the group's most recent leader is still connected. Thread-safe. */
     public boolean connected(RaftGroupId group) {
         return sources.containsKey(group.toByteString());
     }
 
     /**
-     * A peer's connection to this node has ended. On its event loop.
+     * Handles a closed connection from a peer. Called on its event loop.
      *
-     * @param mayStand whether this node is able to lead
+     * @param mayCampaign whether this node is able to lead
      */
-    public void ended(Channel channel, boolean mayStand) {
+    public void ended(Channel channel, boolean mayCampaign) {
         Map<RaftPeerId, List<RaftGroupId>> lost = new HashMap<>();
         sources.forEach(
                 (group, source) -> {
@@ -123,13 +123,13 @@ public final class LeaderExitDetector {
                                 .add(RaftGroupId.valueOf(group));
                     }
                 });
-        if (mayStand) {
-            lost.forEach((leader, groups) -> look(channel.eventLoop(), leader, groups, 0));
+        if (mayCampaign) {
+            lost.forEach((leader, groups) -> probe(channel.eventLoop(), leader, groups, 0));
         }
     }
 
-    /** Has another thread look whether the leader's process has ended, and looks again if not. */
-    private void look(EventLoop loop, RaftPeerId leader, List<RaftGroupId> groups, int tries) {
+    /** Probes the leader's port on another thread, and retries while the port is open. */
+    private void probe(EventLoop loop, RaftPeerId leader, List<RaftGroupId> groups, int tries) {
         List<RaftGroupId> following = groups.stream().filter(id -> follows(id, leader)).toList();
         RaftPeer peer = peers.apply(leader);
         if (peer == null || following.isEmpty()) {
@@ -142,12 +142,12 @@ public final class LeaderExitDetector {
                             loop.execute(
                                     () ->
                                             following.forEach(
-                                                    id -> failover.ended(id, leader, loop)));
+                                                    id -> failover.leaderExited(id, leader, loop)));
                         } else if (tries < TRIES_MAX) {
                             var unused =
                                     loop.schedule(
-                                            () -> look(loop, leader, following, tries + 1),
-                                            AGAIN_MILLIS << tries,
+                                            () -> probe(loop, leader, following, tries + 1),
+                                            RETRY_MILLIS << tries,
                                             TimeUnit.MILLISECONDS);
                         }
                     });
@@ -164,7 +164,7 @@ public final class LeaderExitDetector {
         }
     }
 
-    /** True only if the peer's machine says that nobody listens there. */
+    /** True only if the peer's host refuses the connection. */
     private static boolean refuses(RaftPeer peer) {
         InetSocketAddress unresolved = PeerAddress.of(peer.getAddress());
         InetSocketAddress address =

@@ -24,52 +24,54 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Notices that a group's leader stands still or is cut off: nothing has come from it for two
- * seconds. Then this node asks the other members whether they would vote for it, and stands for
- * election if a majority would. Ratis does the same later, after one or two random timeouts, and
- * waits for the silent leader's vote too. The event loop of the Raft port only.
+ * Detects a leader that is paused or partitioned: nothing has arrived from it for two seconds. This
+ * node then sends pre-vote requests, and campaigns if a quorum grants them. Ratis does the same
+ * later, after one or two random timeouts, and also waits for the silent leader's vote. Runs on the
+ * event loop of the Raft port.
  *
- * <p><b>A leader that lives is not disturbed.</b> Members that heard of it lately say no, so an
- * election needs a majority that hears nothing. And silence is counted in looks, not in time: a
- * node that was paused itself, or is so busy that its looks come late, waits longer.
+ * <p><b>A live leader is not disturbed.</b> Voters that heard from it recently refuse, so an
+ * election needs a quorum that hears nothing. Silence is counted in ticks, not in time, so a node
+ * that was itself paused or overloaded waits longer.
  *
- * <p><b>Two that stand at once</b> would split the votes. So the members ask in turns, and who has
- * agreed to another one's election leaves it some time. A member that agreed once must be able to
- * agree again if that election fails: see {@link #grant}.
+ * <p><b>Simultaneous candidates</b> would split the vote. So the voters ask in turns, and a voter
+ * that granted a pre-vote gives that candidate some time. It must be able to grant another if that
+ * election fails: see {@link #grant}.
  */
 public final class LeaderSilenceDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSilenceDetector.class);
 
-    /** How often {@link #look} is to be called. */
-    public static final long LOOK_MILLIS = 100;
+    /** The period at which {@link #tick} must be called. */
+    public static final long TICK_MILLIS = 100;
 
     /**
-     * Just over two seconds: before, the others would say no, as they heard of the leader lately.
-     * Leaders are heard of every 250 ms, so one may stand still for more than 1.5 seconds.
+     * Just over two seconds; earlier, the other voters would refuse. Heartbeats arrive every 250
+     * ms, so a leader may pause for more than 1.5 seconds.
      */
-    private static final int LOOKS_MAX = 21;
+    private static final int TICKS_MAX = 21;
 
-    private static final int LOOKS_EACH_TURN = 2;
+    private static final int TICKS_PER_TURN = 2;
 
     private final RaftServer server;
     private final Executor blocking;
     private final Function<RaftPeer, PeerConnection> connections;
     private final Map<RaftGroupId, Silence> groups = new HashMap<>();
 
-    /** What this node knows of one group. */
+    /** The detector's state for one group. */
     private static final class Silence {
-        /** How many looks ago the leader was heard of. */
-        private int looks;
+        /**
+         * Ticks since the last message from the leader; reduced when this node grants a pre-vote.
+         */
+        private int ticks;
 
-        /** The same, but not set back when this node agrees to an election. */
-        private long looksSinceHeard;
+        /** Ticks since the last message from the leader. */
+        private long ticksSinceHeard;
 
-        /** Counts this node's questions, of which only the last is of interest. */
+        /** Numbers this node's pre-vote rounds; only replies to the latest count. */
         private int question;
     }
 
     /**
-     * @param blocking for what waits for the disk
+     * @param blocking runs calls that wait for the disk
      */
     public LeaderSilenceDetector(
             RaftServer server, Executor blocking, Function<RaftPeer, PeerConnection> connections) {
@@ -78,11 +80,11 @@ public final class LeaderSilenceDetector {
         this.connections = connections;
     }
 
-    /** Something came from a leader of this group, which exists here. */
+    /** Records a message from the leader of a group that exists on this node. */
     public void heard(RaftGroupId group) {
         Silence silence = groups.computeIfAbsent(group, id -> new Silence());
-        silence.looks = 0;
-        silence.looksSinceHeard = 0;
+        silence.ticks = 0;
+        silence.ticksSinceHeard = 0;
     }
 
     /** Whether this is a pre-vote in a group whose leader has been silent for two seconds. */
@@ -93,14 +95,14 @@ public final class LeaderSilenceDetector {
         Silence silence =
                 groups.get(
                         RaftGroupId.valueOf(question.getServerRequest().getRaftGroupId().getId()));
-        return silence != null && silence.looksSinceHeard >= LOOKS_MAX - 1;
+        return silence != null && silence.ticksSinceHeard >= TICKS_MAX - 1;
     }
 
     /**
-     * Grants a pre-vote that {@link #isDue}, if only the silent leader stands against it. Ratis
-     * takes each pre-vote that it grants for a sign of life of the leader, and refuses others for
-     * an election timeout. Three survivors of five then refuse each other in turn, without end. A
-     * pre-vote binds nobody, so this cannot affect safety. Any thread.
+     * Grants a pre-vote that {@link #isDue}, if the silent leader is the only reason to refuse it.
+     * Ratis treats each pre-vote that it grants as a sign of life from the leader, and refuses
+     * others for an election timeout. Three survivors of five then refuse each other forever. A
+     * pre-vote is not binding, so this cannot affect safety. Thread-safe.
      */
     public static RequestVoteReplyProto grant(
             RaftServer.Division member,
@@ -122,27 +124,27 @@ public final class LeaderSilenceDetector {
                 : answer;
     }
 
-    /** This node has agreed to an election in which another one stands. */
+    /** Delays this node's own campaign after it has granted another candidate's request. */
     public void agreed(RaftGroupId group) {
         Silence silence = groups.get(group);
         if (silence != null) {
-            silence.looks = Math.min(silence.looks, LOOKS_MAX / 2);
+            silence.ticks = Math.min(silence.ticks, TICKS_MAX / 2);
             silence.question++;
         }
     }
 
-    public void look() {
+    public void tick() {
         groups.forEach(
                 (group, silence) -> {
-                    silence.looks++;
-                    silence.looksSinceHeard++;
-                    if (silence.looks >= LOOKS_MAX) {
-                        look(group, silence);
+                    silence.ticks++;
+                    silence.ticksSinceHeard++;
+                    if (silence.ticks >= TICKS_MAX) {
+                        tick(group, silence);
                     }
                 });
     }
 
-    private void look(RaftGroupId group, Silence silence) {
+    private void tick(RaftGroupId group, Silence silence) {
         try {
             RaftServer.Division member = server.getDivision(group);
             RaftPeerId leader = member.getInfo().getLeaderId();
@@ -150,9 +152,9 @@ public final class LeaderSilenceDetector {
                 return;
             }
             Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
-            int round = LOOKS_EACH_TURN * Math.max(1, voters.size() - 1);
-            int turn = LOOKS_EACH_TURN * Campaign.turn(member, leader);
-            if ((silence.looks - LOOKS_MAX) % round == turn) {
+            int round = TICKS_PER_TURN * Math.max(1, voters.size() - 1);
+            int turn = TICKS_PER_TURN * Campaign.turn(member, leader);
+            if ((silence.ticks - TICKS_MAX) % round == turn) {
                 ask(member, leader, voters, silence);
             }
         } catch (IOException e) {
@@ -175,7 +177,7 @@ public final class LeaderSilenceDetector {
                     .apply(voter)
                     .call(
                             PeerCall.REQUEST_VOTE,
-                            Campaign.question(member, voter),
+                            Campaign.preVote(member, voter),
                             new PeerReply() {
                                 @Override
                                 public void received(ByteBuffer message) throws IOException {
@@ -184,7 +186,7 @@ public final class LeaderSilenceDetector {
                                                     .getSuccess()
                                             && ++votes[0] == voters.size() / 2 + 1
                                             && silence.question == question) {
-                                        Campaign.stand(
+                                        Campaign.start(
                                                 server,
                                                 member.getMemberId().getGroupId(),
                                                 leader,

@@ -12,32 +12,33 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps members that stand for election at the same moment from splitting the votes, as they do
- * when all nodes of a cluster are started at once: nobody wins then, and Ratis tries again after
- * two or three seconds. Any thread.
+ * Keeps simultaneous candidates from splitting the vote, as they do when all nodes start at once.
+ * After a split vote, Ratis retries only after two or three seconds. Called for each vote request;
+ * thread-safe.
  *
- * <p>Before an election a candidate asks the others whether they would vote for it. Here a member
- * says so to one candidate at a time, itself included: to the one that comes first in the group's
- * order, unless the other has the newer log. Such an answer binds nobody, and only these questions
- * are touched, never a vote.
+ * <p>A voter grants its pre-vote to one candidate at a time, counting itself: the one with the
+ * newest log or, among equals, the first in the group's order. Only pre-votes are changed, which
+ * are not binding; real votes never are.
  */
 public final class SplitVoteGuard {
-    /** Longer than an election takes; a candidate that came to nothing is forgotten then. */
+    /** How long a grant is remembered; longer than an election takes. */
     private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Map<RaftGroupId, Agreed> agreed = new HashMap<>();
+    private final Map<RaftGroupId, Grant> grants = new HashMap<>();
 
-    /** A member that stands, and the end of its log. */
+    /** A candidate and the last entry of its log. */
     record Candidate(String name, TermIndex last) {}
 
-    private record Agreed(Candidate to, long nanos) {}
+    private record Grant(Candidate to, long nanos) {}
 
-    /** The answer to a question that Ratis has answered; that to a vote stays as it is. */
+    /**
+     * Returns Ratis' reply, turned into a refusal if it grants a pre-vote to a lesser candidate.
+     */
     public RequestVoteReplyProto answer(
             RaftServer.Division member,
-            RequestVoteRequestProto question,
+            RequestVoteRequestProto request,
             RequestVoteReplyProto answer) {
-        if (!question.getPreVote()
+        if (!request.getPreVote()
                 || !answer.getServerReply().getSuccess()
                 || member.getInfo().getLeaderId() != null) {
             return answer;
@@ -47,11 +48,11 @@ public final class SplitVoteGuard {
                 member.getInfo().isCandidate() && last != null
                         ? new Candidate(member.getId().toString(), last)
                         : null;
-        Candidate asking =
+        Candidate requester =
                 new Candidate(
-                        question.getServerRequest().getRequestorId().toStringUtf8(),
-                        TermIndex.valueOf(question.getCandidateLastEntry()));
-        return agrees(member.getMemberId().getGroupId(), self, asking)
+                        request.getServerRequest().getRequestorId().toStringUtf8(),
+                        TermIndex.valueOf(request.getCandidateLastEntry()));
+        return agrees(member.getMemberId().getGroupId(), self, requester)
                 ? answer
                 : answer.toBuilder()
                         .setServerReply(answer.getServerReply().toBuilder().setSuccess(false))
@@ -59,20 +60,20 @@ public final class SplitVoteGuard {
     }
 
     /**
-     * Whether this member says yes.
+     * Whether this voter grants the pre-vote.
      *
-     * @param self this member, if it stands too
+     * @param self this voter, if it is a candidate too
      */
-    synchronized boolean agrees(RaftGroupId group, @Nullable Candidate self, Candidate asking) {
+    synchronized boolean agrees(RaftGroupId group, @Nullable Candidate self, Candidate requester) {
         long now = System.nanoTime();
-        Agreed before = agreed.get(group);
-        if ((self != null && precedes(group, self, asking))
+        Grant before = grants.get(group);
+        if ((self != null && precedes(group, self, requester))
                 || (before != null
                         && now - before.nanos < MEMORY_NANOS
-                        && precedes(group, before.to, asking))) {
+                        && precedes(group, before.to, requester))) {
             return false;
         }
-        agreed.put(group, new Agreed(asking, now));
+        grants.put(group, new Grant(requester, now));
         return true;
     }
 
@@ -81,7 +82,7 @@ public final class SplitVoteGuard {
         return newer > 0 || (newer == 0 && order(group, one) < order(group, other));
     }
 
-    /** Another one for each group, so that not all of them get the same leader. */
+    /** The order differs per group, so that the groups do not all elect the same node. */
     private static int order(RaftGroupId group, Candidate candidate) {
         return group.hashCode() ^ (candidate.name.hashCode() * 0x9E37_79B9);
     }

@@ -1,4 +1,20 @@
-/** Fast failover: detects a lost leader and decides which voter campaigns. */
+/**
+ * Fast failover: detects a lost leader and decides which voter campaigns. Ratis alone may need two
+ * random timeouts to notice the loss, and then also waits for the lost leader's vote.
+ *
+ * <ul>
+ *   <li>If the leader's port refuses connections, a follower campaigns at once ({@code
+ *       LeaderExitDetector}). The one with the newest log goes first ({@code
+ *       FailoverCandidateSelector}), because a candidate that lacks an entry is refused and then
+ *       waits for seconds.
+ *   <li>If a quorum has heard nothing from the leader for two seconds, a follower campaigns ({@code
+ *       LeaderSilenceDetector}).
+ *   <li>A leader that has had no quorum for two seconds steps down, so that its clients go
+ *       elsewhere ({@code CheckQuorum}).
+ * </ul>
+ *
+ * <p>These classes change only pre-votes and the timing of elections, so they cannot affect safety.
+ */
 @NullMarked
 package io.nextval.server.consensus.election;
 

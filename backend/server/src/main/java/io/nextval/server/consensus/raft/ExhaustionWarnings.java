@@ -16,15 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Says in the log of a group's leader that a sequence nears its end, while there is time. Of many,
- * it names some and tells where the others are found. The applying thread only.
+ * Logs a warning on a group's leader when a sequence is close to exhaustion. The warnings are
+ * limited per hour, and the last one explains how to list the others. Called by the thread that
+ * applies the log.
  */
 final class ExhaustionWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(ExhaustionWarnings.class);
 
     static final int LINES_PER_HOUR = 20;
 
-    private static final String OTHERS =
+    private static final String SUPPRESSED =
             ". Further warnings for this group are suppressed for up to an hour; to list the"
                     + " sequences, run: SELECT name, ends_in"
                     + " FROM nextval.sequences ORDER BY percent_used DESC LIMIT 20";
@@ -51,7 +52,7 @@ final class ExhaustionWarnings {
             }
             if (lines < LINES_PER_HOUR) {
                 lines++;
-                LOG.warn("{}", text(sequence) + (lines == LINES_PER_HOUR ? OTHERS : ""));
+                LOG.warn("{}", text(sequence) + (lines == LINES_PER_HOUR ? SUPPRESSED : ""));
             }
         }
     }
@@ -75,23 +76,23 @@ final class ExhaustionWarnings {
                         ? ""
                         : ", for " + time + " at the current rate")
                 + ". "
-                + wayOn(definition, "ALTER SEQUENCE " + name);
+                + remedy(definition, "ALTER SEQUENCE " + name);
     }
 
-    /** What lets it go on, as far as its type can: the bound that it nears may move. */
-    private static String wayOn(SequenceDefinition definition, String alter) {
+    /** Suggests how to extend the sequence: move its bound, widen its type, or cycle. */
+    private static String remedy(SequenceDefinition definition, String alter) {
         boolean up = definition.increment() > 0;
         DataType type = definition.dataType();
         boolean atEndOfType =
                 up ? definition.maxValue() == type.max() : definition.minValue() == type.min();
-        String again = "to wrap around: " + alter + " CYCLE";
+        String cycle = "to wrap around: " + alter + " CYCLE";
         if (!atEndOfType) {
             String bound = up ? " MAXVALUE " + type.max() : " MINVALUE " + type.min();
-            return "To extend it: " + alter + bound + "; " + again;
+            return "To extend it: " + alter + bound + "; " + cycle;
         } else if (type != DataType.BIGINT) {
-            return "To extend it: " + alter + " AS bigint; " + again;
+            return "To extend it: " + alter + " AS bigint; " + cycle;
         }
-        return "T" + again.substring(1);
+        return "T" + cycle.substring(1);
     }
 
     /** A name may have a line break in it. */

@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * One group's directory as a crash may have left it, inspected before Ratis opens it. A starting
- * node and {@code nextval recover} both take the group's snapshot and log from here.
+ * Inspects and repairs a group's directory after a possible crash, before Ratis opens it. A
+ * starting node and {@code nextval recover} both take the group's snapshot and log from here.
  *
  * <pre>
  *   current/raft-meta           term and vote
- *   current/raft-meta.spare     the last whole version of it, see {@link SpareVote}
- *   current/raft-meta.conf      the configuration: the members, and the entry that named them
+ *   current/raft-meta.spare     its last complete version, see {@link SpareVote}
+ *   current/raft-meta.conf      the configuration: the members, and the entry that set them
  *   current/log_0-99            a closed segment, see {@link StoredLog}
  *   current/log_inprogress_100  the open segment
  *   sm/snapshot.TERM_INDEX      see {@link SnapshotFiles}
@@ -114,7 +114,7 @@ final class GroupDirectory {
         return snapshot == null && log.files().isEmpty();
     }
 
-    /** Whether an entry of the log named the members, so that there must be a log. */
+    /** Whether the configuration came from a log entry, which proves that a log existed. */
     private boolean hasAppliedMembers() throws IOException {
         Path members = current.resolve("raft-meta.conf");
         return Files.exists(members)
@@ -143,7 +143,10 @@ final class GroupDirectory {
         log.repair();
     }
 
-    /** After a kill the snapshot may be in the page cache only, and the log is about to go. */
+    /**
+     * Makes the snapshot durable: after a kill it may be only in the page cache, and the log that
+     * it replaces is about to be deleted.
+     */
     private void install(Path file) throws IOException {
         Path parent = file.getParent();
         if (parent != null && !parent.equals(snapshots)) {

@@ -36,13 +36,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * This node's membership in one group: takes proposals while it leads, and says who leads
- * otherwise. Any thread may call it; nothing here blocks.
+ * This node's replica of one Raft group, as voter or learner. It accepts proposals while it is the
+ * leader, forwards the node's own commands otherwise, and serves reads of the group's state.
+ * Thread-safe; methods do not block unless they say so.
  */
 public final class GroupReplica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReplica.class);
 
-    /** What is applied within a millisecond or so. */
+    /** The largest lag that counts as keeping up: about a millisecond of applying. */
     private static final long LAG_ENTRIES = 64;
 
     private final int group;
@@ -53,10 +54,10 @@ public final class GroupReplica implements AutoCloseable {
     private final Map<Long, PendingBatch> pending = new ConcurrentHashMap<>();
     private final Proposer proposer;
     private final LargeProposals large = new LargeProposals();
-    private final LeaderWaitQueue leaderWaitQueue = new LeaderWaitQueue(this::vacant);
+    private final LeaderWaitQueue leaderWaitQueue = new LeaderWaitQueue(this::leaderless);
     private final LinearizableReads reads;
     private final LeaderLink link;
-    private final NotableSequenceScanner standouts = new NotableSequenceScanner(this);
+    private final NotableSequenceScanner notableScanner = new NotableSequenceScanner(this);
     private final Supplier<Collection<RaftPeer>> nodes;
     private final GroupMeters meters;
     private final LogTimes times;
@@ -65,8 +66,8 @@ public final class GroupReplica implements AutoCloseable {
     private volatile boolean handingOver;
 
     /**
-     * @param nodes all nodes and where they are found now
-     * @param peerCapabilities what is known of them, for all groups
+     * @param nodes all nodes with their current addresses
+     * @param peerCapabilities the features that they support, shared by all groups
      */
     GroupReplica(
             int group,
@@ -91,12 +92,12 @@ public final class GroupReplica implements AutoCloseable {
         return group;
     }
 
-    /** What this node counts of the group. */
+    /** This node's metrics for the group. */
     public GroupMeters meters() {
         return meters;
     }
 
-    /** True while this node leads the group and has applied all of earlier terms: a belief. */
+    /** True while this node believes that it is the leader and has applied all earlier terms. */
     public boolean leading() {
         return proposer.leading();
     }
@@ -107,35 +108,34 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Where the group's log time stands by this node's clock, which says something only on a node
-     * that leads the group or did. It never runs faster than real time: the package {@code
-     * state.clients} says why that counts.
+     * The group's log time by this node's clock; meaningful only on a current or former leader. It
+     * never runs faster than real time, for the reason given in the package {@code state.clients}.
      */
     public long logTimeMillis() {
         return proposer.logTimeMillis();
     }
 
-    /** Requests that wait for the log. */
+    /** The number of requests queued for the log. */
     public int waiting() {
         return proposer.waiting();
     }
 
-    /** Id of the node that leads as far as this one knows; empty if it knows of none. A hint. */
+    /** The id of the last known leader, which may be outdated; empty if none is known. */
     public String leaderHint() {
         RaftServer.Division d = division;
         RaftPeerId known = d == null ? null : d.getInfo().getLeaderId();
         return known == null ? "" : PeerIds.node(known.toString());
     }
 
-    /** Id of the node that leads and was heard of lately; empty if there is none. */
+    /** The id of the leader if it was heard from recently; empty otherwise. */
     public String leader() {
         RaftServer.Division d = division;
         return d == null ? "" : PeerIds.node(ObservedLeader.of(d));
     }
 
     /**
-     * Whether this node has applied an entry of the present term: its leader has had a majority,
-     * and this node has caught up.
+     * Whether this node has applied an entry of the current term, which shows that the leader had a
+     * quorum and that this node has caught up.
      */
     public boolean hasAppliedTerm() {
         RaftServer.Division d = division;
@@ -155,7 +155,7 @@ public final class GroupReplica implements AutoCloseable {
                 && applied.getIndex() >= d.getRaftLog().getLastCommittedIndex() - LAG_ENTRIES;
     }
 
-    /** Takes a proposal; it is answered through its own callbacks, never by an exception. */
+    /** Submits a proposal. Its callbacks report every outcome; this method does not throw. */
     public void propose(Proposal proposal) {
         if (LargeProposals.isLarge(proposal.command())) {
             large.offer(proposal, proposer);
@@ -165,17 +165,19 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Has a request that was refused for want of a leader wait for the next one.
+     * Queues a request that was refused because the group has no leader.
      *
-     * @param then called once, soon, on a thread that must not be blocked, leader or not
-     * @return false if there is a leader as far as this node knows; then {@code then} is not called
+     * @param then called once, when there is a leader or after a short timeout, on a thread that
+     *     must not block
+     * @return false if a leader is known or the queue is full; {@code then} is not called in that
+     *     case
      */
     public boolean awaitLeader(Runnable then) {
         return leaderWaitQueue.await(then);
     }
 
-    /** Also while the lead passes from this node to another, or to this one. */
-    private boolean vacant() {
+    /** Whether the group has no usable leader, including during a transfer from or to this node. */
+    private boolean leaderless() {
         RaftServer.Division d = division;
         if (d == null || handingOver || proposer.leading()) {
             return handingOver;
@@ -186,28 +188,28 @@ public final class GroupReplica implements AutoCloseable {
                 || !PeerRpcType.leaderConnected(d.getRaftServer(), groupId);
     }
 
-    /** Another node leads from here on. */
+    /** Called when another node has become the leader. */
     void ledByOther() {
         try {
-            onLoop(leaderWaitQueue::end); // Ratis holds its lock
+            onLoop(leaderWaitQueue::releaseAll); // Ratis holds its lock
         } catch (RejectedExecutionException e) {
-            leaderWaitQueue.end(); // the node closes
+            leaderWaitQueue.releaseAll(); // the node is closing
         }
     }
 
-    /** This node, which leads, begins to give the lead away, or has ended that. */
+    /** Called when this node begins or ends a transfer of its leadership. */
     void handingOver(boolean begun) {
         handingOver = begun;
         if (!begun) {
-            leaderWaitQueue.end();
+            leaderWaitQueue.releaseAll();
         }
     }
 
     /**
-     * Has a command of a node itself applied, wherever the group's leader is; of those, only the
-     * ones that {@link PeerRequests} lists are taken by a leader elsewhere. The future completes on
-     * a thread that must not be blocked. It fails with {@link GroupUnavailableException} if it is
-     * not known what became of the command; it may still be applied then.
+     * Proposes one of the node's own commands, and forwards it if another node is the leader. A
+     * remote leader accepts only the commands that {@link PeerRequests} lists. The future completes
+     * on a thread that must not block. It fails with {@link GroupUnavailableException} if the
+     * outcome is unknown; the command may then still be applied.
      */
     public CompletableFuture<Answer> order(Command command) {
         if (proposer.leading()) {
@@ -222,7 +224,7 @@ public final class GroupReplica implements AutoCloseable {
                 : link.send(command, voters());
     }
 
-    /** Those that vote, and where they are found. */
+    /** The voters with their addresses. */
     private Collection<RaftPeer> voters() {
         Set<String> voting = Set.copyOf(peers().voters());
         return nodes.get().stream().filter(p -> voting.contains(p.getId().toString())).toList();
@@ -234,8 +236,8 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Whether every member reads such a command, see {@link FeatureGate}. One that removes a node
-     * is none of that node's business, which may be dead.
+     * Whether every voter supports the command, see {@link FeatureGate}. For a command that removes
+     * a node, that node is not asked, because it may be dead.
      */
     public CompletableFuture<Boolean> allRead(Command command) {
         RaftServer.Division d = division;
@@ -245,7 +247,7 @@ public final class GroupReplica implements AutoCloseable {
         } else if (kind == FeatureGate.STAMPS) {
             return allReadStamps(d);
         } else if (kind == FeatureGate.KEYS) {
-            // So that the first accounts of a new cluster have their times.
+            // Ask for stamps first, so that the first accounts of a new cluster have timestamps.
             return allReadStamps(d)
                     .thenCompose(
                             yes ->
@@ -276,8 +278,8 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Finds out what all members read while they live: one that is dead when a command of a new
-     * kind comes cannot say it any more. Asks only those of which it is not known.
+     * Asks the voters which features they support, so that the answer is known even if one is down
+     * when a feature is first used. Skips answers that are already known.
      */
     public void learnWhatAllRead() {
         RaftServer.Division d = division;
@@ -299,12 +301,12 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Reads this node's copy of the state, linearizably: it reflects whatever was acknowledged
+     * Performs a linearizable read on this replica: it reflects everything that was acknowledged
      * anywhere in the cluster before this call. The future fails with {@link
-     * GroupUnavailableException} if the group gives no answer within 5 seconds.
+     * GroupUnavailableException} if the group does not answer within 5 seconds.
      *
-     * @param reader runs on the thread that applies the log, so it must be quick, and what it
-     *     returns must not be the state itself
+     * @param reader runs on the thread that applies the log; must be fast, and must not return the
+     *     state itself
      */
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
         RaftServer.Division d = division;
@@ -317,9 +319,9 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Reads this node's copy of the state as it is, however old: for a group that has no leader.
+     * Reads this replica's state, which may be stale. Works without a leader.
      *
-     * @param reader holds up the log if entries come; what it returns must not be the state itself
+     * @param reader blocks the applying of entries while it runs; must not return the state itself
      */
     public <T> T lastKnown(Function<GroupState, T> reader) {
         GroupStateMachine opened = machine;
@@ -327,12 +329,12 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * The ten busiest and the ten fullest sequences of the group, while this node leads it; none
-     * otherwise. Some seconds old. The first call takes some milliseconds, for a million sequences
-     * a tenth of a second, in which the log goes on: not for an event loop.
+     * The ten busiest and the ten most exhausted sequences of the group; empty unless this node is
+     * the leader. The result is cached for some seconds. A scan takes milliseconds, or 100 ms for a
+     * million sequences, and does not block the log. Do not call this on an event loop.
      */
     public NotableSequences notableSequences() {
-        return leading() ? standouts.look() : NotableSequences.NONE;
+        return leading() ? notableScanner.latest() : NotableSequences.NONE;
     }
 
     /** True once the state was loaded. */
@@ -341,20 +343,20 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Who is in the group, by the names of {@link PeerIds}; nobody while it does not exist here.
+     * The voters and learners by {@linkplain PeerIds peer id}; empty until the group exists here.
      */
     public GroupPeers peers() {
         RaftServer.Division d = division;
         return d == null ? GroupPeers.NONE : GroupPeers.of(d);
     }
 
-    /** Ids of the nodes that vote, sorted; empty while the group does not exist here. */
+    /** The sorted node ids of the voters; empty until the group exists here. */
     public List<String> members() {
         RaftServer.Division d = division;
         return d == null ? List.of() : nodes(GroupPeers.voters(d));
     }
 
-    /** Ids of the nodes that get the log and do not vote, sorted. */
+    /** The sorted node ids of the learners. */
     public List<String> learners() {
         return nodes(peers().learners());
     }
@@ -364,18 +366,15 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Ids of the nodes, members and learners, that were heard of lately, this one included; null
-     * unless this node leads the group.
+     * The ids of the voters and learners that were heard from recently, including this node; null
+     * unless this node is the leader.
      */
     public @Nullable Set<String> heard() {
         RaftServer.Division d = division;
         return d == null || !d.getInfo().isLeader() ? null : ObservedLeader.heardBy(d);
     }
 
-    /**
-     * How many entries of the log a node has not seen committed yet, as far as this one knows; -1
-     * if it knows nothing of that node.
-     */
+    /** How far a node's commit index lags behind this node's; -1 if it is unknown. */
     public long behind(String node) {
         RaftServer.Division d = division;
         if (d == null) {
@@ -395,13 +394,13 @@ public final class GroupReplica implements AutoCloseable {
         return d == null ? -1 : d.getRaftLog().getLastCommittedIndex();
     }
 
-    /** The group's present term as this node knows it, 0 before the group exists. */
+    /** The current term as this node knows it; 0 before the group exists. */
     public long term() {
         RaftServer.Division d = division;
         return d == null ? 0 : d.getInfo().getCurrentTerm();
     }
 
-    /** Size of the log's files, 0 if they cannot be read. Looks into the directory. */
+    /** The size of the log's files; 0 if they cannot be read. Lists the directory. */
     public long logBytes() {
         RaftServer.Division d = division;
         return d == null
@@ -409,7 +408,7 @@ public final class GroupReplica implements AutoCloseable {
                 : GroupDirectory.logBytes(d.getRaftStorage().getStorageDir().getCurrentDir());
     }
 
-    /** When the entries of the log were on the disk, and committed. */
+    /** The times at which entries were fsynced and committed. */
     LogTimes times() {
         return times;
     }
@@ -422,7 +421,7 @@ public final class GroupReplica implements AutoCloseable {
         return machine;
     }
 
-    /** The group is closed for a moment, see {@link RaftNode#reopen}. */
+    /** Called before the group is closed temporarily, see {@link RaftNode#reopen}. */
     void unbind() {
         division = null;
     }
@@ -448,7 +447,7 @@ public final class GroupReplica implements AutoCloseable {
         return last != null && (applied == null || applied.getIndex() < last.getIndex());
     }
 
-    /** On the applying thread: an entry is in the state. */
+    /** Called by the applying thread after each entry. */
     void applied(Batch batch, GroupState state) {
         stampIfReadable(state);
         reads.applied(batch, state);
@@ -460,7 +459,7 @@ public final class GroupReplica implements AutoCloseable {
         }
     }
 
-    /** False if Ratis gave the group up, which nothing but a restart of the node mends. */
+    /** False if Ratis has closed the group, which only a restart of the node repairs. */
     boolean healthy() {
         RaftServer.Division d = division;
         if (d == null) {
@@ -468,13 +467,13 @@ public final class GroupReplica implements AutoCloseable {
         }
         LifeCycle.State s = d.getInfo().getLifeCycleState();
         boolean ended = s == LifeCycle.State.EXCEPTION || s.isClosingOrClosed();
-        // Asked last: another thread may be reopening the group, which lets go of it first.
+        // Check the division last: a thread that reopens the group unbinds it first.
         return !ended || demoted() || !d.equals(division);
     }
 
     /**
-     * True if this node has no vote, and goes on as if it had one, or ended the group because it
-     * has none: see {@link RaftNode#reopen}.
+     * True if this node is no longer a voter, but Ratis still runs it as one or has closed the
+     * group: see {@link RaftNode#reopen}.
      */
     public boolean demoted() {
         RaftServer.Division d = division;
@@ -500,13 +499,14 @@ public final class GroupReplica implements AutoCloseable {
         leadingSinceNanos = System.nanoTime();
         stampIfReadable(state());
         proposer.lead(stateTimeMillis);
-        leaderWaitQueue.end();
+        leaderWaitQueue.releaseAll();
         followIfOvertaken();
     }
 
     /**
-     * The lead is taken on the thread that applies the log and given up on another, which may have
-     * called {@link #follow} before the first was done. Ratis changes the role before it does.
+     * Resolves a race: leadership is gained on the applying thread and lost on another, which may
+     * call {@link #follow} before {@link #lead} has finished. Ratis changes the role before that
+     * call.
      */
     private void followIfOvertaken() {
         RaftServer.Division d = division;
@@ -520,16 +520,14 @@ public final class GroupReplica implements AutoCloseable {
         proposer.follow();
     }
 
-    /**
-     * The batch that {@code request} carries, null if it is not this node's proposer that sent it.
-     */
+    /** The batch that {@code request} carries; null unless this node's proposer sent it. */
     @Nullable PendingBatch pendingBatch(RaftClientRequest request) {
         return request.getClientId().equals(proposerId)
                 ? pending.remove(request.getCallId())
                 : null;
     }
 
-    /** A turn of the proposer: on the event loop that also sends the entries to the followers. */
+    /** Runs a task of the proposer on the event loop that also sends entries to the followers. */
     private void onLoop(Runnable turn) {
         RaftServer.Division d = division;
         if (d == null) {
@@ -539,7 +537,7 @@ public final class GroupReplica implements AutoCloseable {
         }
     }
 
-    /** In a turn of the proposer: hands an entry to Ratis. */
+    /** Submits an entry to Ratis. Called by the proposer. */
     private void append(byte[] entry, PendingBatch batch) {
         long callId = callIds.incrementAndGet();
         RaftServer.Division d = division;
@@ -575,9 +573,9 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * A leader that steps down says of all entries under way that it does not lead, and those in
-     * its log may still be committed. Only what {@link #pendingBatch} was never asked for is
-     * certainly not there.
+     * Reports a failed append. A leader that steps down fails all entries in flight, although those
+     * in its log may still be committed. Only a batch that {@link #pendingBatch} never returned is
+     * certainly not in the log.
      */
     private void failed(long callId, PendingBatch batch) {
         if (pending.remove(callId) == null) {

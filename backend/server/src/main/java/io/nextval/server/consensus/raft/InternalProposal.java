@@ -5,7 +5,10 @@ import io.nextval.server.state.Answer;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A command of the node itself on its way through the log, and its answer as a future. */
+/**
+ * A proposal that the node itself makes, with its answer as a future. Created by {@link
+ * GroupReplica#order}; thread-safe.
+ */
 final class InternalProposal implements Proposal {
     private final int group;
     private final Command command;

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Requests that came to a node while their group had no leader. They go on at once when it has one,
- * so that no client has to guess when to ask again; and after a moment in any case, for a node that
- * is cut off never hears of the leader that others have. Any thread.
+ * Holds requests while their group has no leader. They resume as soon as there is one, so clients
+ * need not guess when to retry. They also resume after a short timeout, because a partitioned node
+ * never learns of the new leader. Used by {@link GroupReplica}; thread-safe.
  */
 final class LeaderWaitQueue {
     /** Longer than an election takes on an idle machine. */
@@ -19,23 +19,23 @@ final class LeaderWaitQueue {
 
     private static final int WAITING_MAX = ServerLimits.REQUESTS_PER_GROUP.asInt();
 
-    private final BooleanSupplier vacant;
+    private final BooleanSupplier leaderless;
     private List<Runnable> waiting = new ArrayList<>();
 
     /**
-     * @param vacant whether the group has no leader, as far as this node knows
+     * @param leaderless whether the group has no leader, as far as this node knows
      */
-    LeaderWaitQueue(BooleanSupplier vacant) {
-        this.vacant = vacant;
+    LeaderWaitQueue(BooleanSupplier leaderless) {
+        this.leaderless = leaderless;
     }
 
     /**
-     * Has a request wait for a leader; false if there is one, or if too many wait.
+     * Queues a request; false if there is a leader or the queue is full.
      *
-     * @param then how it goes on, on a thread that must not be blocked
+     * @param then resumes the request, on a thread that must not block
      */
     boolean await(Runnable then) {
-        if (!vacant.getAsBoolean()) {
+        if (!leaderless.getAsBoolean()) {
             return false;
         }
         boolean first;
@@ -48,16 +48,16 @@ final class LeaderWaitQueue {
         }
         if (first) {
             CompletableFuture.delayedExecutor(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS, Runnable::run)
-                    .execute(this::end);
+                    .execute(this::releaseAll);
         }
-        if (!vacant.getAsBoolean()) {
-            end(); // the news came in between
+        if (!leaderless.getAsBoolean()) {
+            releaseAll(); // a leader appeared in the meantime
         }
         return true;
     }
 
-    /** Lets all go on. */
-    void end() {
+    /** Resumes all waiting requests. */
+    void releaseAll() {
         List<Runnable> all;
         synchronized (this) {
             all = waiting;

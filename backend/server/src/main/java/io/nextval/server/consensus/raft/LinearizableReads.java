@@ -18,21 +18,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
- * Linearizable reads of a group's state on this node, whether or not it leads.
+ * Serves linearizable reads of a group's state on this node, whether or not it is the leader.
+ * Thread-safe; only the applying thread calls {@link #applied}.
  *
- * <p>A read waits for a {@link Command.Barrier} that was sent after it came: when this node applies
- * that entry, it has applied all that was committed, and so all that was acknowledged, before the
- * read. Nothing but the log is believed, so a leader that was deposed cannot serve an old state.
+ * <p>A read waits for a {@link Command.Barrier} that was proposed after the read arrived. When this
+ * node applies that entry, it has applied everything that was committed, and so everything that was
+ * acknowledged, before the read. This relies only on the log, so a deposed leader cannot serve
+ * stale state.
  *
- * <p>One barrier is under way at a time, and reads that come meanwhile share the next one; so
- * however many there are, they cost no more entries than the log has round trips. A barrier that
- * got lost, or that a snapshot jumped over, is sent again under the same number: any entry with
- * that number came after the reads that wait for it.
- *
- * <p>Any thread; {@link #applied} is for the applying thread.
+ * <p>One barrier is in flight at a time, and reads that arrive meanwhile share the next one. Any
+ * number of reads therefore costs at most one entry per round trip. A barrier that was lost, or
+ * skipped by a snapshot, is proposed again with the same number: every entry with that number is
+ * later than the reads that wait for it.
  */
 final class LinearizableReads {
-    /** When nobody has heard of a group for so long, its readers are told so. */
+    /** A read fails if its barrier is not applied within this time. */
     static final long TIMEOUT_MILLIS = 5_000;
 
     private static final long RESEND_MILLIS = 1_000;
@@ -40,8 +40,8 @@ final class LinearizableReads {
     private static final int THREADS_MAX = 4;
 
     /**
-     * Where answers are given and barriers sent again: not the common pool, which on a machine with
-     * two cores makes a thread for each task.
+     * Completes reads and resends barriers. The common pool is unsuitable, because on two cores it
+     * starts a thread per task.
      */
     private static final ThreadPoolExecutor THREADS = threads();
 
@@ -50,7 +50,7 @@ final class LinearizableReads {
         void run(GroupState state) {
             try {
                 T value = reader.apply(state);
-                result.completeAsync(() -> value, THREADS); // callers do not hold up the log
+                result.completeAsync(() -> value, THREADS); // callers must not block the log
             } catch (RuntimeException | Error e) {
                 result.completeExceptionally(e);
             }
@@ -60,8 +60,8 @@ final class LinearizableReads {
     private final int group;
     private final Function<Command, CompletableFuture<Answer>> log;
     private final long id = UUID.randomUUID().getMostSignificantBits();
-    private List<Read<?>> gathering = new ArrayList<>();
-    private List<Read<?>> crossing = List.of();
+    private List<Read<?>> queued = new ArrayList<>();
+    private List<Read<?>> inFlight = List.of();
     private long number;
 
     /** The number of the barrier that is awaited, 0 for none. */
@@ -79,7 +79,7 @@ final class LinearizableReads {
                         THREADS_MAX,
                         10,
                         TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(), // no longer than READS_WAITING of each group
+                        new LinkedBlockingQueue<>(), // bounded by READS_WAITING per group
                         DaemonThreads.named("linearizable-reads"));
         threads.allowCoreThreadTimeOut(true);
         return threads;
@@ -97,7 +97,7 @@ final class LinearizableReads {
                         .whenComplete(
                                 (value, failure) -> {
                                     if (failure instanceof TimeoutException) {
-                                        answer.completeExceptionally(late());
+                                        answer.completeExceptionally(timedOut());
                                     } else if (failure != null) {
                                         answer.completeExceptionally(failure);
                                     } else {
@@ -107,7 +107,7 @@ final class LinearizableReads {
         return answer;
     }
 
-    private GroupUnavailableException late() {
+    private GroupUnavailableException timedOut() {
         return new GroupUnavailableException(
                 group,
                 "did not answer within "
@@ -118,23 +118,25 @@ final class LinearizableReads {
     private boolean add(Read<?> read) {
         long first;
         synchronized (this) {
-            if (gathering.size() >= ServerLimits.READS_WAITING.value()) {
+            if (queued.size() >= ServerLimits.READS_WAITING.value()) {
                 return false;
             }
-            gathering.add(read);
+            queued.add(read);
             if (awaited != 0) {
                 return true;
             }
-            first = depart();
+            first = nextBarrier();
         }
         send(first);
         return true;
     }
 
-    /** All reads that came so far wait for the next barrier. Holds the lock. */
-    private long depart() {
-        crossing = gathering;
-        gathering = new ArrayList<>();
+    /**
+     * Assigns all queued reads to a new barrier and returns its number. The caller holds the lock.
+     */
+    private long nextBarrier() {
+        inFlight = queued;
+        queued = new ArrayList<>();
         number++;
         awaited = number;
         return number;
@@ -159,47 +161,47 @@ final class LinearizableReads {
             if (awaited != barrier) {
                 return;
             }
-            crossing.removeIf(read -> read.result().isDone());
-            if (crossing.isEmpty()) {
+            inFlight.removeIf(read -> read.result().isDone());
+            if (inFlight.isEmpty()) {
                 awaited = 0;
-                if (gathering.isEmpty()) {
+                if (queued.isEmpty()) {
                     return;
                 }
-                next = depart();
+                next = nextBarrier();
             }
         }
         send(next);
     }
 
-    /** An entry was applied to the state. */
+    /** Runs the waiting reads if the applied entry contains their barrier. */
     void applied(Batch batch, GroupState state) {
         long barrier = awaited;
         if (barrier != 0) {
-            look(barrier, batch, state);
+            findBarrier(barrier, batch, state);
         }
     }
 
-    private void look(long barrier, Batch batch, GroupState state) {
+    private void findBarrier(long barrier, Batch batch, GroupState state) {
         for (Command command : batch.commands()) {
             if (command instanceof Command.Barrier b && b.reader() == id && b.number() == barrier) {
-                crossed(barrier, state);
+                barrierApplied(barrier, state);
                 return;
             }
         }
     }
 
-    private void crossed(long barrier, GroupState state) {
+    private void barrierApplied(long barrier, GroupState state) {
         List<Read<?>> ready;
         long next = 0;
         synchronized (this) {
             if (awaited != barrier) {
                 return;
             }
-            ready = crossing;
-            crossing = List.of();
+            ready = inFlight;
+            inFlight = List.of();
             awaited = 0;
-            if (!gathering.isEmpty()) {
-                next = depart();
+            if (!queued.isEmpty()) {
+                next = nextBarrier();
             }
         }
         for (Read<?> read : ready) {

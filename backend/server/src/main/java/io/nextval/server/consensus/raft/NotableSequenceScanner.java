@@ -6,14 +6,15 @@ import io.nextval.server.state.view.NotableSequences;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks through a group's sequences for those that stand out, seldom enough to cost next to
- * nothing. Any thread that may work for some milliseconds.
+ * Scans a group's sequences for the busiest and the most exhausted, and caches the result so that
+ * scans use at most 1 % of a thread. Called by {@link GroupReplica}; thread-safe, but may block for
+ * milliseconds.
  */
 final class NotableSequenceScanner {
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** With a million sequences a search takes a while, and is then as much rarer. */
-    private static final int SHARE_OF_TIME = 100;
+    /** The pause after a scan is at least this multiple of the scan's duration. */
+    private static final int PAUSE_FACTOR = 100;
 
     private final GroupReplica replica;
     private NotableSequences latest = NotableSequences.NONE;
@@ -23,12 +24,12 @@ final class NotableSequenceScanner {
         this.replica = replica;
     }
 
-    synchronized NotableSequences look() {
+    synchronized NotableSequences latest() {
         long started = System.nanoTime();
         if (started - nextNanos >= 0) {
             latest = search();
             long ended = System.nanoTime();
-            nextNanos = ended + Math.max(FRESH_NANOS, (ended - started) * SHARE_OF_TIME);
+            nextNanos = ended + Math.max(FRESH_NANOS, (ended - started) * PAUSE_FACTOR);
         }
         return latest;
     }

@@ -11,16 +11,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Who leads a group, for people and tools that are told who does. Ratis itself goes on naming a
- * leader for seconds after it died, and a leader itself after it lost its majority.
+ * Determines a group's leader for status output and routing, counting only recent contact. Ratis
+ * keeps naming a leader for seconds after it has died, and a leader names itself after it has lost
+ * its quorum. Called by {@link GroupReplica}; stateless.
  */
 final class ObservedLeader {
-    /** Members hear of one another at least every 750 ms. */
+    /** Leader and followers exchange a message at least every 750 ms. */
     private static final long HEARD_MILLIS_MAX = 2_000;
 
     private ObservedLeader() {}
 
-    /** The leader's id; empty if there is none, or none that was heard of lately. */
+    /** The leader's id; empty if there is none, or if it was not heard from recently. */
     static String of(RaftServer.Division member) {
         RaftPeerId leader = member.getInfo().getLeaderId();
         if (leader == null) {
@@ -29,12 +30,12 @@ final class ObservedLeader {
         RoleInfoProto role = member.getInfo().getRoleInfoProto();
         boolean leads =
                 role.hasLeaderInfo()
-                        ? hasMajority(member, role.getLeaderInfo().getFollowerInfoList())
+                        ? hasQuorum(member, role.getLeaderInfo().getFollowerInfoList())
                         : role.hasFollowerInfo() && heard(role.getFollowerInfo().getLeaderInfo());
         return leads ? leader.toString() : "";
     }
 
-    /** Ids of the nodes that the leader of a group has heard of lately, its own included. */
+    /** The ids of the nodes that a leader has heard from recently, including its own. */
     static Set<String> heardBy(RaftServer.Division leader) {
         return heard(
                         leader,
@@ -55,12 +56,12 @@ final class ObservedLeader {
         return heard;
     }
 
-    private static boolean hasMajority(
+    private static boolean hasQuorum(
             RaftServer.Division leader, Collection<ServerRpcProto> followers) {
         Set<String> heard = heard(leader, followers);
         Collection<RaftPeer> voters = leader.getRaftConf().getCurrentPeers();
-        long with = voters.stream().filter(v -> heard.contains(v.getId().toString())).count();
-        return with * 2 > voters.size();
+        long responding = voters.stream().filter(v -> heard.contains(v.getId().toString())).count();
+        return responding * 2 > voters.size();
     }
 
     private static boolean heard(ServerRpcProto peer) {

@@ -311,9 +311,11 @@ public final class RaftNode implements AutoCloseable {
                 fatal.accept(
                         new StartupException(
                                 StartupException.EXIT_DATA,
-                                "group %d cannot be reopened as a learner (%s); check the disk,"
-                                        + " then restart this node"
-                                                .formatted(replica.group(), rootMessage(e)),
+                                "group "
+                                        + replica.group()
+                                        + " cannot be reopened as a learner ("
+                                        + rootMessage(e)
+                                        + "); check the disk, then restart this node",
                                 e));
             }
         }

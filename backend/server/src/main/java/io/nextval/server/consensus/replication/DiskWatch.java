@@ -40,7 +40,7 @@ public final class DiskWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
     private static final String PROBE_FILE = "disk-probe";
-    private static final long TICK_MILLIS = LeaderSilenceDetector.LOOK_MILLIS;
+    private static final long TICK_MILLIS = LeaderSilenceDetector.TICK_MILLIS;
     private static final int FSYNC_TICKS_MAX = 15;
     private static final int LOG_TICKS_MAX = 35;
     private static final int LOG_TICKS_BEFORE_PROBE = 2;

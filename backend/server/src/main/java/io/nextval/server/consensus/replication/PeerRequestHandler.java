@@ -104,7 +104,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             case REQUEST_VOTE -> {
                 RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message);
                 if (request.getPreVote() && LeaderExitDetector.hasIds(request.getServerRequest())) {
-                    failover.told(request);
+                    failover.onPreVote(request);
                 }
                 boolean due = silent.isDue(request);
                 runWriting(

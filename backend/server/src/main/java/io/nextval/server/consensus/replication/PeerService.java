@@ -162,9 +162,9 @@ final class PeerService implements RaftServerRpc {
                     .syncUninterruptibly();
             var unused =
                     loops.scheduleWithFixedDelay(
-                            this::look,
-                            LeaderSilenceDetector.LOOK_MILLIS,
-                            LeaderSilenceDetector.LOOK_MILLIS,
+                            this::tick,
+                            LeaderSilenceDetector.TICK_MILLIS,
+                            LeaderSilenceDetector.TICK_MILLIS,
                             TimeUnit.MILLISECONDS);
             disk.start();
         } catch (RuntimeException e) {
@@ -172,12 +172,12 @@ final class PeerService implements RaftServerRpc {
         }
     }
 
-    private void look() {
-        logs.look();
+    private void tick() {
+        logs.tick();
         if (!disk.stalled()) {
-            silent.look();
+            silent.tick();
         }
-        leads.look();
+        leads.tick();
     }
 
     /** A group has started; any thread. */

@@ -67,7 +67,7 @@ final class StalledLogs {
                 .put(follower.getId(), follower);
     }
 
-    void look() {
+    void tick() {
         int waitingLooks = 0;
         boolean flushed = false;
         boolean replicated = false;
@@ -75,7 +75,7 @@ final class StalledLogs {
             try {
                 RaftServer.Division member = server.getDivision(group.getKey());
                 if (member.getInfo().isAlive()) {
-                    flushed |= look(member, group.getValue());
+                    flushed |= tick(member, group.getValue());
                     waitingLooks = Math.max(waitingLooks, group.getValue().waitingLooks);
                     replicated |= member.getRaftConf().getCurrentPeers().size() > 1;
                 }
@@ -87,7 +87,7 @@ final class StalledLogs {
     }
 
     /** Returns whether the log has flushed entries since the last look. */
-    private boolean look(RaftServer.Division member, Progress progress) {
+    private boolean tick(RaftServer.Division member, Progress progress) {
         RaftLog log = member.getRaftLog();
         long flushed = log.getFlushIndex();
         boolean moved = flushed != progress.flushed;
