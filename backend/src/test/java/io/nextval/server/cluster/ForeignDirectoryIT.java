@@ -41,7 +41,7 @@ class ForeignDirectoryIT {
 
             assertThatThrownBy(() -> cluster.start("n3", directory.resolve("empty")))
                     .isInstanceOf(StartupException.class)
-                    .hasMessageContaining("knows node n3 as a member that had a log")
+                    .hasMessageContaining("knows node n3 as a member that had a Raft log")
                     .hasMessageContaining("ALTER CLUSTER REMOVE NODE n3");
             draw(cluster, 21, 40);
         }

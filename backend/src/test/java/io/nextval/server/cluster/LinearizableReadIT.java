@@ -92,7 +92,7 @@ class LinearizableReadIT {
 
             assertThatThrownBy(() -> left.read(GroupState::schemas).join())
                     .hasCauseInstanceOf(GroupUnavailableException.class)
-                    .hasMessageContaining("group 0 gave no answer within 5 s");
+                    .hasMessageContaining("group 0 did not answer within 5 s");
         }
     }
 }

@@ -111,38 +111,40 @@ final class ConfigLoaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "ID     | N1             | 'N1' is no name of a node: allowed are 1 to 32 of a-z",
-                "ID     | ''             | '' is no name of a node",
+                "ID     | N1             | 'N1' is not a valid name: use 1 to 32 characters from"
+                        + " a-z",
+                "ID     | ''             | '' is not a valid name",
                 "DATA   | ''             | the path is empty",
                 "LISTEN | 127.0.0.1      | bad value '127.0.0.1' for --listen: the port is missing;"
                         + " allowed: HOST:PORT",
                 "LISTEN | ''             | bad value '' for --listen: the port is missing",
-                "HTTP   | h:70000        | port 70000 is not in 0…65535",
+                "HTTP   | h:70000        | port 70000 is not between 0 and 65535",
                 "RAFT   | h              | for --raft: the port is missing",
                 "ADVERTISE | a b         | ' ' is not allowed in a host name",
-                "ADVERTISE | a:0         | nobody can connect to port 0",
+                "ADVERTISE | a:0         | clients cannot connect to port 0",
                 "ADVERTISE | a:b         | port 'b' is not a number",
                 "ADVERTISE | [::1]       | the port is missing",
-                "AUTH   | md5            | there is no such choice; allowed: trust, scram or cert",
-                "AUTH   | SCRAM          | there is no such choice",
-                "TLS    | on             | there is no such choice; allowed: off, optional or"
+                "AUTH   | md5            | the value is not recognized; allowed: trust, scram or"
+                        + " cert",
+                "AUTH   | SCRAM          | the value is not recognized",
+                "TLS    | on             | the value is not recognized; allowed: off, optional or"
                         + " require",
-                "INSECURE | yes          | it is neither true nor false",
-                "SUPERUSER | ''          | it is empty, or too long",
+                "INSECURE | yes          | the value is not a boolean",
+                "SUPERUSER | ''          | the name is empty or too long",
                 "SUPERUSER | public      | the name is reserved",
                 "SUPERUSER | none        | the name is reserved",
                 "SUPERUSER | pg_admin    | the name is reserved",
                 "SUPERUSER | äaaaaaaaaabbbbbbbbbbccccccccccddddddddddeeeeeeeeeeffffffffffggg | too long",
-                "BLOCK_VALIDITY | 999    | it is too small or too large",
-                "BLOCK_VALIDITY | 60001  | it is too small or too large; allowed: 1000 to 60000",
+                "BLOCK_VALIDITY | 999    | the value is out of range",
+                "BLOCK_VALIDITY | 60001  | the value is out of range; allowed: 1000 to 60000",
                 "PEERS  | n1             | 'n1' is not of the form ID=HOST:PORT",
                 "PEERS  | n1=a           | 'n1=a': the port is missing",
                 "PEERS  | n1=a:1,        | '' is not of the form ID=HOST:PORT",
-                "PEERS  | n1=a:1,n1=b:1  | the node n1 stands there twice",
-                "PEERS  | n1=a:1,N2=b:1  | 'N2' is no name of a node",
+                "PEERS  | n1=a:1,n1=b:1  | node n1 is listed twice",
+                "PEERS  | n1=a:1,N2=b:1  | 'N2' is not a valid name",
                 "PEERS  | n1=a:1,n2=a:1  | n1 and n2 have the same address a:1",
-                "PEERS  | n1=a:1,n2=b:0  | n2 has port 0, which the other nodes could not find",
-                "PEERS  | n2=a:1,n3=b:1  | this node's id n1 is not among them: [n2, n3]"
+                "PEERS  | n1=a:1,n2=b:0  | n2 has port 0, to which other nodes cannot connect",
+                "PEERS  | n2=a:1,n3=b:1  | this node's id n1 is not among the peers: [n2, n3]"
             })
     void refusesABadValueWithItsNameAndWhatIsAllowed(Setting setting, String value, String why) {
         assertThatThrownBy(() -> ConfigLoader.load(Map.of(setting, value), Map.of()))
@@ -162,7 +164,7 @@ final class ConfigLoaderTest {
                                         Map.of(Setting.PEERS, PEERS, Setting.RAFT, "a:2"),
                                         Map.of()))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContaining("they say a:1 for n1, but its Raft address is a:2");
+                .hasMessageContaining("the list gives a:1 for n1, but its Raft address is a:2");
     }
 
     @Test
@@ -204,8 +206,8 @@ final class ConfigLoaderTest {
             delimiter = '|',
             value = {
                 "lisen = h:1       | unknown key 'lisen' in | ; did you mean listen?",
-                "config = other    | unknown key 'config'   | known are id, data, listen",
-                "id = a\\nid = b   | the key 'id' stands twice in | file.properties"
+                "config = other    | unknown key 'config'   | valid keys: id, data, listen",
+                "id = a\\nid = b   | the key 'id' appears twice in | file.properties"
             })
     void refusesABadFile(String content, String why, String more, @TempDir Path directory)
             throws IOException {
@@ -270,18 +272,18 @@ final class ConfigLoaderTest {
                 "TLS=require                | set tls_cert and tls_key",
                 "TLS_CERT=c                 | tls_key is missing",
                 "TLS_KEY=k                  | tls_cert is missing",
-                "TLS_CA=a                   | tls_ca does nothing without tls_cert and tls_key",
-                "TLS_CA=a INSECURE=true     | tls_ca does nothing without tls_cert and tls_key",
+                "TLS_CA=a                   | tls_ca requires tls_cert and tls_key",
+                "TLS_CA=a INSECURE=true     | tls_ca requires tls_cert and tls_key",
                 "AUTH=cert                  | set tls_cert, tls_key and tls_ca",
                 "AUTH=cert TLS_CERT=c TLS_KEY=k            | set tls_cert, tls_key and tls_ca",
                 "AUTH=cert TLS=off TLS_CERT=c TLS_KEY=k TLS_CA=a | set tls_cert",
-                "LISTEN=0.0.0.0:7650        | everybody who reaches 0.0.0.0:7650",
+                "LISTEN=0.0.0.0:7650        | anyone who can reach 0.0.0.0:7650",
                 "LISTEN=[::]:7650           | --auth scram",
-                "LISTEN=192.0.2.1:1         | --insecure true if that is meant",
-                "LISTEN=no-such-host.invalid:1 | beyond this machine",
+                "LISTEN=192.0.2.1:1         | --insecure true if this is intended",
+                "LISTEN=no-such-host.invalid:1 | on a non-loopback address",
                 "PEERS=n1=192.0.2.1:1,n2=192.0.2.2:1 | could act as a node of this cluster",
                 "PEERS=n1=192.0.2.1:1 TLS_CERT=c TLS_KEY=k | --tls_ca",
-                "AUTH=scram RAFT=0.0.0.0:7651 | everybody who reaches 0.0.0.0:7651",
+                "AUTH=scram RAFT=0.0.0.0:7651 | anyone who can reach 0.0.0.0:7651",
                 "AUTH=scram RAFT=[::]:7651 TLS_CERT=c TLS_KEY=k | --raft 127.0.0.1:7651"
             })
     void refusesToBeOpenToOthersUnlessToldSo(String given, String why) {
@@ -306,7 +308,7 @@ final class ConfigLoaderTest {
         try {
             Map<Setting, String> trust = Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f");
             assertThat(ConfigLoader.load(trust, Map.of()).security().auth()).isEqualTo(Auth.TRUST);
-            assertThat(logged.list).hasSize(1).first().asString().contains("needs auth=scram");
+            assertThat(logged.list).hasSize(1).first().asString().contains("requires auth=scram");
             ConfigLoader.load(
                     Map.of(Setting.SUPERUSER_PASSWORD_FILE, "f", Setting.AUTH, "scram"), Map.of());
             assertThat(logged.list).hasSize(1);

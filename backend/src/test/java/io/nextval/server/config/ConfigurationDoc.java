@@ -16,8 +16,8 @@ final class ConfigurationDoc {
 
             1. A command-line option: `--block_validity 5000`
             2. An environment variable: `NEXTVAL_BLOCK_VALIDITY=5000`
-            3. A line in the properties file that `--config` names: `block_validity = 5000`. The file is
-               in UTF-8 or UTF-16. `conf/nextval.properties` in the distribution is a template that
+            3. A line in the properties file that `--config` names: `block_validity = 5000`. The file
+               is in UTF-8 or UTF-16. `conf/nextval.properties` in the distribution is a template that
                lists the defaults and allowed values.
 
             A node refuses to start if a name is unknown or a value is invalid.
@@ -35,36 +35,36 @@ final class ConfigurationDoc {
 
             ## JVM options
 
-            `JAVA_HOME` selects the JVM. `NEXTVAL_JAVA_OPTS` adds JVM options, which override those in
-            `conf/server.jvm.options`. See [sizing.md](sizing.md) for the heap size.
+            `JAVA_HOME` selects the JVM. `NEXTVAL_JAVA_OPTS` adds JVM options, which override those
+            in `conf/server.jvm.options`. See [sizing.md](sizing.md) for the heap size.
 
             ## System properties
 
             These properties tune a node; most clusters need none of them. Set them in
-            `NEXTVAL_JAVA_OPTS`, for example `-Dnextval.raft.groups=1`. The node reads them at startup.
-            Unlike settings, they are not validated: a misspelled name is ignored, and a value that is
-            not a number leaves the default in place.
+            `NEXTVAL_JAVA_OPTS`, for example `-Dnextval.raft.groups=1`. The node reads them at
+            startup. Unlike settings, they are not validated: a misspelled name is ignored, and a
+            value that is not a number leaves the default in place.
 
             | property | default | description |
             |---|---|---|
-            | `nextval.raft.groups` | number of initial nodes, at least 3 | Number of sequencer groups, \
-            the Raft groups over which the sequences are sharded. Read only when a cluster is \
-            bootstrapped with `peers`, and must be the same on all initial nodes. A node that starts \
-            without `peers` or `join` creates one sequencer group. Fewer groups give more throughput \
-            if all nodes share a few processors. |
-            | `nextval.raft.replaceVoterAfterMillis` | `60000` | Milliseconds for which a voter may \
-            fail to follow the log before a learner replaces it. Keep it above the time that a restart \
-            takes. |
-            | `nextval.raft.snapshotThreshold` | `100000` | Number of log entries after which a group \
-            takes a snapshot. |
-            | `nextval.raft.snapshotPeriodMillis` | `600000` | Milliseconds between periodic snapshots, \
-            which compact the logs of groups that have little traffic. |
+            | `nextval.raft.groups` | number of initial nodes, at least 3 | Number of sequencer \
+            groups, the Raft groups over which the sequences are sharded. Read only when a \
+            cluster is bootstrapped with `peers`, and must be the same on all initial nodes. A \
+            node that starts without `peers` or `join` creates one sequencer group. Fewer groups \
+            give more throughput if all nodes share a few processors. |
+            | `nextval.raft.replaceVoterAfterMillis` | `60000` | Milliseconds for which a voter \
+            may fail to follow the log before a learner replaces it. Keep it above the time that \
+            a restart takes. |
+            | `nextval.raft.snapshotThreshold` | `100000` | Number of log entries after which a \
+            group takes a snapshot. |
+            | `nextval.raft.snapshotPeriodMillis` | `600000` | Milliseconds between periodic \
+            snapshots, which compact the logs of groups that have little traffic. |
             | `nextval.raft.logPreserve` | `10000` | Number of recent entries that log compaction \
             keeps, so that a lagging follower can catch up without a snapshot. |
-            | `nextval.memory.graceSeconds` | `120` | Seconds for which the heap of an unreachable node \
-            still limits the [memory budget](sizing.md). |
-            | `nextval.log.level` | `INFO` | Level of Nextval's own loggers, such as `DEBUG` or `WARN`. \
-            Overrides `--verbose`. |
+            | `nextval.memory.graceSeconds` | `120` | Seconds for which the heap of an \
+            unreachable node still limits the [memory budget](sizing.md). |
+            | `nextval.log.level` | `INFO` | Level of Nextval's own loggers, such as `DEBUG` or \
+            `WARN`. Overrides `--verbose`. |
 
             Other `nextval.*` properties are for the launcher, tests and benchmarks, and may change.
             """;

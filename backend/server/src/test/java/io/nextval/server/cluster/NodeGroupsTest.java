@@ -39,7 +39,7 @@ class NodeGroupsTest {
             assertThatThrownBy(() -> groups("b", holder.raftAddress()))
                     .isInstanceOf(StartupException.class)
                     .hasMessageContaining("the Raft address " + holder.raftAddress())
-                    .hasMessageContaining("Choose another with --raft");
+                    .hasMessageContaining("choose another address with --raft");
         }
         groups("b", ANY).close();
     }

@@ -35,15 +35,15 @@ final class HostPortTest {
                 ":7650          | the host is missing",
                 "[::1]          | the port is missing",
                 "[::1           | the closing ] is missing",
-                "[localhost]:1  | only an IPv6 address stands in [ ]",
-                "::1:7650       | an IPv6 address must stand in [ ]",
-                "h:65536        | port 65536 is not in 0…65535",
-                "h:99999999999  | port '99999999999' is not a number in 0…65535",
-                "h:-1           | port '-1' is not a number in 0…65535",
-                "h:7x           | port '7x' is not a number in 0…65535",
+                "[localhost]:1  | brackets are allowed only around an IPv6 address",
+                "::1:7650       | an IPv6 address must be enclosed in [ ]",
+                "h:65536        | port 65536 is not between 0 and 65535",
+                "h:99999999999  | port '99999999999' is not a number between 0 and 65535",
+                "h:-1           | port '-1' is not a number between 0 and 65535",
+                "h:7x           | port '7x' is not a number between 0 and 65535",
                 "a b:1          | ' ' is not allowed in a host name",
                 "a/b:1          | '/' is not allowed in a host name",
-                "http://h:1     | an IPv6 address must stand in [ ]"
+                "http://h:1     | an IPv6 address must be enclosed in [ ]"
             })
     void refusesWhatIsNoAddressAndSaysWhy(String text, String why) {
         assertThatThrownBy(() -> HostPort.parse(text))

@@ -62,11 +62,11 @@ final class TextFileTest {
                 .isInstanceOf(UnreadableTextException.class)
                 .hasMessage(
                         file
-                                + ", line 3: the byte E9 is no text in UTF-8; if the file is in"
-                                + " windows-1252 (Latin-1) or another old encoding, save it as"
+                                + ", line 3: the byte E9 is not valid UTF-8; if the file is in"
+                                + " windows-1252 (Latin-1) or another legacy encoding, save it as"
                                 + " UTF-8");
         assertThatThrownBy(() -> read(TextFile.open(file, null)))
-                .hasMessageEndingWith("save it as UTF-8, or say --encoding windows-1252");
+                .hasMessageEndingWith("save it as UTF-8, or specify --encoding windows-1252");
         assertThat(read(TextFile.open(file, Charset.forName("windows-1252")))).endsWith("\u00e9");
     }
 

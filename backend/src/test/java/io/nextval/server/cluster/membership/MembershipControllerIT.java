@@ -177,7 +177,7 @@ class MembershipControllerIT {
 
             assertThatThrownBy(() -> cluster.start("n2"))
                     .isInstanceOf(StartupException.class)
-                    .hasMessageContaining("the cluster does not let this node in")
+                    .hasMessageContaining("the cluster refused to admit this node")
                     .hasMessageContaining("ALTER CLUSTER REMOVE NODE n2");
 
             cluster.remove("n2");

@@ -143,7 +143,7 @@ public record NodeIdentity(
                     file
                             + " cannot be read ("
                             + e.getMessage()
-                            + "); replace this node, and do not restore its directory from a"
+                            + "); replace this node, and do not restore the directory from a"
                             + " backup. The other nodes keep serving while they have a quorum",
                     e);
         }

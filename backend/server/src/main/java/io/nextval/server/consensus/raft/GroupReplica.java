@@ -495,7 +495,7 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     void lead(long stateTimeMillis) {
-        LOG.info("group {}: became leader", group);
+        LOG.info("group {}: leading", group);
         leadingSinceNanos = System.nanoTime();
         stampIfReadable(state());
         proposer.lead(stateTimeMillis);
@@ -516,7 +516,7 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     void follow() {
-        LOG.info("group {}: no longer leader", group);
+        LOG.info("group {}: not leading any more", group);
         proposer.follow();
     }
 

@@ -173,7 +173,7 @@ public final class RaftNode implements AutoCloseable {
                             + directory
                             + " cannot be opened: "
                             + rootMessage(e)
-                            + "; if the disk lost data, replace this node, and do not restore its"
+                            + "; if the disk lost data, replace this node, and do not restore the"
                             + " directory from a backup. The other nodes keep serving while they"
                             + " have a quorum",
                     e);

@@ -38,8 +38,8 @@ class NodeRemovalPlanTest {
                         """
                         Node n3 leaves:
                           the catalog: n1 and n2 vote
-                          group 1: n3 hands over the lead, n1 and n2 vote
-                          then its process ends by itself
+                          group 1: n3 transfers leadership, n1 and n2 vote
+                          then its process exits
                         After that no other node may fail before a new one has joined.""");
     }
 
@@ -53,7 +53,7 @@ class NodeRemovalPlanTest {
                         Node n3 leaves:
                           the catalog: n1, n2 and n4 vote
                           group 1: n1, n2 and n4 vote
-                          then its process ends by itself
+                          then its process exits
                         After that one other node may fail.""");
     }
 
@@ -63,8 +63,11 @@ class NodeRemovalPlanTest {
 
         assertThat(NodeRemovalPlan.of("n1", cluster).lines())
                 .anyMatch(
-                        line -> line.matches("  the catalog: n1 hands.* n\\d, n\\d and n\\d vote"))
-                .anyMatch(line -> line.matches("  group 1: n1 hands.* n\\d, n\\d and n\\d vote"));
+                        line ->
+                                line.matches(
+                                        "  the catalog: n1 transfers.* n\\d, n\\d and n\\d vote"))
+                .anyMatch(
+                        line -> line.matches("  group 1: n1 transfers.* n\\d, n\\d and n\\d vote"));
     }
 
     @Test
@@ -73,7 +76,7 @@ class NodeRemovalPlanTest {
 
         assertThat(told("n2", cluster))
                 .startsWith("Node n2 does not answer, and is removed:\n")
-                .contains("if it is ever started again, it ends at once");
+                .contains("if it is started again, it exits immediately");
     }
 
     @Test
@@ -83,7 +86,7 @@ class NodeRemovalPlanTest {
         assertThat(told("n3", cluster))
                 .isEqualTo(
                         """
-                        Not possible: the catalog would have no majority without n3: n2 does not answer
+                        Not possible: the catalog would have no quorum without n3: n2 does not answer
                           Start n2 again, or remove n2 first.""");
     }
 
@@ -94,7 +97,7 @@ class NodeRemovalPlanTest {
         assertThat(told("n5", cluster))
                 .isEqualTo(
                         """
-                        Not possible: group 1 has no majority: n4 and n5 do not answer
+                        Not possible: group 1 has no quorum: n4 and n5 do not answer
                           Start n4 or n5 again. If that is impossible, use nextval recover: see docs/recovery.md.""");
     }
 
@@ -104,12 +107,12 @@ class NodeRemovalPlanTest {
         Cluster alone = cluster(2, nodes("n1"), nodes("n1"), nodes("n2"));
 
         assertThat(told("n1", both))
-                .contains("the catalog: n1 hands over the lead, n2 votes")
+                .contains("the catalog: n1 transfers leadership, n2 votes")
                 .endsWith("After that no other node may fail before a new one has joined.");
         assertThat(told("n1", alone))
                 .isEqualTo(
                         """
-                        Not possible: the catalog has no member but n1: n2 does not answer
+                        Not possible: the catalog has no voter other than n1: n2 does not answer
                           Start n2 again.""");
     }
 
@@ -119,7 +122,7 @@ class NodeRemovalPlanTest {
                 .isEqualTo(
                         """
                         Not possible: n1 is the only node
-                          Have another one join before this one leaves.""");
+                          Add another node before you remove this one.""");
         assertThat(told("n4", cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NOBODY)))
                 .isEqualTo(
                         """
@@ -137,8 +140,8 @@ class NodeRemovalPlanTest {
         assertThat(told("n1", busy))
                 .isEqualTo(
                         """
-                        Not possible: n4 is leaving, and only one node can at a time
-                          Wait until SHOW NODES does not list it any more.""");
+                        Not possible: n4 is leaving, and only one node can leave at a time
+                          Wait until SHOW NODES no longer lists it.""");
         assertThat(NodeRemovalPlan.of("n4", busy)).isInstanceOf(Possible.class);
     }
 
@@ -157,7 +160,7 @@ class NodeRemovalPlanTest {
         assertThat(told("n3", busy))
                 .isEqualTo(
                         """
-                        Not possible: group 1 is still changing its members
+                        Not possible: group 1 has a membership change in progress
                           Try again soon; if that does not help, start all nodes.""");
     }
 

@@ -50,19 +50,21 @@ class ExhaustionWarningsTest {
         assertThat(ExhaustionWarnings.text(info("orders", INT, 1_932_735_283, 10_000)))
                 .isEqualTo(
                         "sequence shop.orders has used 90 % of its numbers; 214748364 are left,"
-                                + " for 2 years at the present rate. To go on: ALTER SEQUENCE"
-                                + " shop.orders AS bigint; to begin again at the other end: ALTER"
+                                + " for 2 years at the current rate. To extend it: ALTER SEQUENCE"
+                                + " shop.orders AS bigint; to wrap around: ALTER"
                                 + " SEQUENCE shop.orders CYCLE");
         assertThat(ExhaustionWarnings.text(info("o", bounded(1, 1, 1, 1000, false), 1000, 5)))
-                .startsWith("sequence shop.o has used 99 % of its numbers; 0 are left. To go on:")
+                .startsWith(
+                        "sequence shop.o has used 99 % of its numbers; 0 are left. To extend it:")
                 .contains("ALTER SEQUENCE shop.o MAXVALUE 9223372036854775807;");
         assertThat(ExhaustionWarnings.text(info("o", bounded(-1, -1, -1000, -1, false), -850, 0)))
-                .startsWith("sequence shop.o has used 80 % of its numbers; 150 are left. To go on:")
+                .startsWith(
+                        "sequence shop.o has used 80 % of its numbers; 150 are left. To extend it:")
                 .contains("ALTER SEQUENCE shop.o MINVALUE -9223372036854775808;");
         assertThat(
                         ExhaustionWarnings.text(
                                 info("o", bounded(1, 1, 1, Long.MAX_VALUE, false), 8L << 60, 0)))
-                .endsWith("left. To begin again at the other end: ALTER SEQUENCE shop.o CYCLE");
+                .endsWith("left. To wrap around: ALTER SEQUENCE shop.o CYCLE");
     }
 
     @Test
@@ -83,7 +85,9 @@ class ExhaustionWarningsTest {
         }
         assertThat(lines.list).hasSize(ExhaustionWarnings.LINES_PER_HOUR);
         assertThat(lines.list.get(ExhaustionWarnings.LINES_PER_HOUR - 1).getFormattedMessage())
-                .contains("no other sequence of this group is named here: SELECT name, ends_in");
+                .contains(
+                        "suppressed for up to an hour; to list the sequences, run: SELECT name,"
+                                + " ends_in");
         nanos = TimeUnit.HOURS.toNanos(1);
         warnings.tell(many);
         assertThat(lines.list).hasSize(ExhaustionWarnings.LINES_PER_HOUR + many.size());

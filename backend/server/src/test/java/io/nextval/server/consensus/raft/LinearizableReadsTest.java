@@ -22,7 +22,7 @@ import java.util.concurrent.LinkedBlockingDeque;
 final class LinearizableReadsTest {
     /** What a read is told that waited for long, on a machine that does something else. */
     private static final String TOO_SLOW =
-            "group 3 gave no answer within 5 s; has it a majority of its members?";
+            "group 3 did not answer within 5 s; check that a quorum of its voters is running";
 
     private final LinkedBlockingDeque<Command> log = new LinkedBlockingDeque<>();
     private final LinearizableReads reads = new LinearizableReads(3, this::append);

@@ -96,7 +96,7 @@ final class PeerConnectionTest {
         try (Socket socket = accept()) {
             readCall(socket);
         }
-        assertThatThrownBy(lost::get).hasMessageContaining("ended");
+        assertThatThrownBy(lost::get).hasMessageContaining("was closed");
         CompletableFuture<AppendEntriesReplyProto> next = ask();
         try (Socket socket = accept()) {
             reply(socket, readCall(socket), 9);
@@ -112,7 +112,7 @@ final class PeerConnectionTest {
             assertThatThrownBy(() -> ask(50))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("no answer");
-            assertThatThrownBy(unanswered::get).hasMessageContaining("ended");
+            assertThatThrownBy(unanswered::get).hasMessageContaining("was closed");
         }
     }
 

@@ -74,7 +74,7 @@ final class PeerFramesTest {
                 InstallSnapshotReplyProto.newBuilder().setServerReply(large).build();
         assertThatThrownBy(() -> PeerFrames.frame(UnpooledByteBufAllocator.DEFAULT, 1, 1, message))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("limit");
+                .hasMessageContaining("maximum frame size");
     }
 
     @Test

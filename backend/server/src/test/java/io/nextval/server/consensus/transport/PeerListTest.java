@@ -28,6 +28,6 @@ final class PeerListTest {
     void anythingElseIsRefused(String text) {
         assertThatThrownBy(() -> PeerList.parse(text))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no list of peers");
+                .hasMessageContaining("malformed peer list");
     }
 }
