@@ -18,96 +18,99 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A status as one JSON object in one line. Its names stay; later versions may add some. */
+/**
+ * Formats a cluster status as one JSON object on one line. Field names are stable; later versions
+ * may add fields.
+ */
 public final class StatusJson {
     private StatusJson() {}
 
     public static String of(ClusterStatus status, Instant now) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("time", now.truncatedTo(ChronoUnit.SECONDS));
-        all.put("cluster", known(status.cluster()));
-        all.put("seen_by", known(status.seenBy()));
-        all.put("well", status.well());
-        all.put("problems", status.problems().stream().map(StatusJson::problem).toList());
-        all.put("nodes", status.nodes().stream().map(StatusJson::node).toList());
-        all.put("groups", status.groups().stream().map(StatusJson::group).toList());
-        all.put("ending_sequences", status.endings().stream().map(StatusJson::ending).toList());
-        all.put("events", status.events().stream().map(StatusJson::event).toList());
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("time", now.truncatedTo(ChronoUnit.SECONDS));
+        fields.put("cluster", nullIfEmpty(status.cluster()));
+        fields.put("seen_by", nullIfEmpty(status.seenBy()));
+        fields.put("well", status.well());
+        fields.put("problems", status.problems().stream().map(StatusJson::problem).toList());
+        fields.put("nodes", status.nodes().stream().map(StatusJson::node).toList());
+        fields.put("groups", status.groups().stream().map(StatusJson::group).toList());
+        fields.put("ending_sequences", status.endings().stream().map(StatusJson::ending).toList());
+        fields.put("events", status.events().stream().map(StatusJson::event).toList());
         FaultTolerance tolerance = status.tolerance();
-        all.put("tolerated_failures", tolerance == null ? null : tolerance.failures());
-        return JsonText.of(all);
+        fields.put("tolerated_failures", tolerance == null ? null : tolerance.failures());
+        return JsonText.of(fields);
     }
 
     private static Map<String, @Nullable Object> problem(Problem problem) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("kind", problem.kind());
-        all.put("subject", problem.subject());
-        all.put("problem", problem.text());
-        all.put("advice", known(problem.advice()));
-        return all;
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("kind", problem.kind());
+        fields.put("subject", problem.subject());
+        fields.put("problem", problem.text());
+        fields.put("advice", nullIfEmpty(problem.advice()));
+        return fields;
     }
 
     private static Map<String, @Nullable Object> node(Node node) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("node", node.id());
-        all.put("address", node.address());
-        all.put("up", node.up());
-        all.put("silence", known(node.silence()));
-        all.put("zone", known(node.zone()));
-        all.put("role", node.learner() ? "learner" : "member");
-        all.put("leaving", node.leaving());
-        all.put("behind", node.behind());
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("node", node.id());
+        fields.put("address", node.address());
+        fields.put("up", node.up());
+        fields.put("silence", nullIfEmpty(node.silence()));
+        fields.put("zone", nullIfEmpty(node.zone()));
+        fields.put("role", node.learner() ? "learner" : "member");
+        fields.put("leaving", node.leaving());
+        fields.put("behind", node.behind());
         Activity activity = node.activity();
         Rates rates = activity == null ? null : activity.rates();
-        all.put("version", activity == null ? null : known(activity.version()));
-        all.put("numbers_per_second", rates == null ? null : rates.numbers());
-        all.put("calls_per_second", rates == null ? null : rates.calls());
-        all.put("median_ms", rates == null ? null : rates.median());
-        all.put("p99_ms", rates == null ? null : rates.p99());
-        all.put("connections", activity == null ? null : activity.connections());
-        all.put("disk_free", activity == null ? null : activity.diskFree());
-        all.put("disk_size", activity == null ? null : activity.diskSize());
-        all.put("certificate_ends", activity == null ? null : activity.certificateEnds());
-        return all;
+        fields.put("version", activity == null ? null : nullIfEmpty(activity.version()));
+        fields.put("numbers_per_second", rates == null ? null : rates.numbers());
+        fields.put("calls_per_second", rates == null ? null : rates.calls());
+        fields.put("median_ms", rates == null ? null : rates.median());
+        fields.put("p99_ms", rates == null ? null : rates.p99());
+        fields.put("connections", activity == null ? null : activity.connections());
+        fields.put("disk_free", activity == null ? null : activity.diskFree());
+        fields.put("disk_size", activity == null ? null : activity.diskSize());
+        fields.put("certificate_ends", activity == null ? null : activity.certificateEnds());
+        return fields;
     }
 
     private static Map<String, @Nullable Object> group(Group group) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("group_id", group.id());
-        all.put("slots", group.slots());
-        all.put("leader", known(group.leader()));
-        all.put("numbers_per_second", group.numbers());
-        all.put("members", group.members().stream().map(StatusJson::member).toList());
-        return all;
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("group_id", group.id());
+        fields.put("slots", group.slots());
+        fields.put("leader", nullIfEmpty(group.leader()));
+        fields.put("numbers_per_second", group.numbers());
+        fields.put("members", group.members().stream().map(StatusJson::member).toList());
+        return fields;
     }
 
     private static Map<String, @Nullable Object> member(Member member) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("node", member.node());
-        all.put("role", member.role());
-        all.put("behind", member.behind());
-        all.put("behind_seconds", member.behindSeconds());
-        return all;
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("node", member.node());
+        fields.put("role", member.role());
+        fields.put("behind", member.behind());
+        fields.put("behind_seconds", member.behindSeconds());
+        return fields;
     }
 
     private static Map<String, @Nullable Object> ending(Ending ending) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("schema", ending.schema());
-        all.put("name", ending.name());
-        all.put("percent_used", ending.percentUsed());
-        all.put("seconds_left_by_day_rate", ending.seconds());
-        return all;
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("schema", ending.schema());
+        fields.put("name", ending.name());
+        fields.put("percent_used", ending.percentUsed());
+        fields.put("seconds_left_by_day_rate", ending.seconds());
+        return fields;
     }
 
     private static Map<String, @Nullable Object> event(Event event) {
-        Map<String, @Nullable Object> all = new LinkedHashMap<>();
-        all.put("happened", event.happened());
-        all.put("event", event.text());
-        all.put("user_name", known(event.user()));
-        return all;
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("happened", event.happened());
+        fields.put("event", event.text());
+        fields.put("user_name", nullIfEmpty(event.user()));
+        return fields;
     }
 
-    private static @Nullable String known(String text) {
+    private static @Nullable String nullIfEmpty(String text) {
         return text.isEmpty() ? null : text;
     }
 }

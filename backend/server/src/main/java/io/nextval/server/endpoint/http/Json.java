@@ -1,141 +1,81 @@
 package io.nextval.server.endpoint.http;
 
-import java.util.Collection;
-import java.util.Locale;
-import java.util.function.BiConsumer;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.CharacterEscapes;
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 
-/** Writes one JSON text. Used by one thread. */
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
+
+/** Writes JSON response bodies with Jackson's streaming generator. Thread-safe. */
 public final class Json {
-    private final StringBuilder out = new StringBuilder(4_096);
+    /** Writes numbers as JSON numbers. */
+    public static final Json DEFAULT = new Json(false);
 
-    /** Whether something stands before what comes next in the same braces. */
-    private boolean comma;
+    /** Writes numbers as strings, because JavaScript rounds integers above 2^53. */
+    public static final Json NUMBERS_AS_STRINGS = new Json(true);
 
-    private final boolean quotesIntegers;
+    private final JsonFactory factory;
 
-    public Json() {
-        this(false);
+    /** Writes the fields of one object. */
+    @FunctionalInterface
+    public interface Fields {
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    private Json(boolean numbersAsStrings) {
+        factory =
+                new JsonFactoryBuilder()
+                        .characterEscapes(new Escapes())
+                        .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+                        .configure(JsonWriteFeature.WRITE_NUMBERS_AS_STRINGS, numbersAsStrings)
+                        .build();
+    }
+
+    /** Returns a JSON object with the given fields, on one line. */
+    public String object(Fields fields) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = factory.createGenerator(text)) {
+            json.writeStartObject();
+            fields.write(json);
+            json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
     }
 
     /**
-     * @param quotesIntegers whether integers are written as strings, which JavaScript does not
-     *     round above 2^53
+     * Also escapes {@code <}, so that a user's text never looks like HTML, and surrogates, because
+     * UTF-8 cannot encode an unpaired one.
      */
-    public Json(boolean quotesIntegers) {
-        this.quotesIntegers = quotesIntegers;
-    }
+    private static final class Escapes extends CharacterEscapes {
+        private static final long serialVersionUID = 1L;
 
-    /** An object with what {@code fields} writes. */
-    public Json object(Runnable fields) {
-        return enclosed('{', fields, '}');
-    }
+        private final int[] ascii = standardAsciiEscapesForJSON();
 
-    /** An object in an object. */
-    public Json object(String name, Runnable fields) {
-        key(name);
-        comma = false;
-        return enclosed('{', fields, '}');
-    }
-
-    /** An array in an array. */
-    public <T> Json array(Collection<T> items, BiConsumer<Json, T> write) {
-        return enclosed('[', () -> items.forEach(item -> write.accept(this, item)), ']');
-    }
-
-    /** An array in an object: each item as {@code write} writes it. */
-    public <T> Json array(String name, Collection<T> items, BiConsumer<Json, T> write) {
-        key(name);
-        comma = false;
-        return enclosed('[', () -> items.forEach(item -> write.accept(this, item)), ']');
-    }
-
-    private Json enclosed(char begin, Runnable inside, char end) {
-        separate();
-        out.append(begin);
-        comma = false;
-        inside.run();
-        out.append(end);
-        comma = true;
-        return this;
-    }
-
-    private void separate() {
-        if (comma) {
-            out.append(',');
+        Escapes() {
+            ascii['<'] = ESCAPE_STANDARD;
         }
-        comma = true;
-    }
 
-    private void key(String name) {
-        separate();
-        quote(name);
-        out.append(':');
-    }
-
-    public Json field(String name, String text) {
-        key(name);
-        quote(text);
-        return this;
-    }
-
-    public Json field(String name, boolean value) {
-        key(name);
-        out.append(value);
-        return this;
-    }
-
-    public Json field(String name, long value) {
-        key(name);
-        return integer(value);
-    }
-
-    /** A finite number. */
-    public Json field(String name, double value) {
-        key(name);
-        out.append(value);
-        return this;
-    }
-
-    /** An item of an array. */
-    public Json item(String text) {
-        separate();
-        quote(text);
-        return this;
-    }
-
-    /** An item of an array. */
-    public Json item(long value) {
-        separate();
-        return integer(value);
-    }
-
-    private Json integer(long value) {
-        if (quotesIntegers) {
-            quote(Long.toString(value));
-        } else {
-            out.append(value);
+        @Override
+        public int[] getEscapeCodesForAscii() {
+            return ascii;
         }
-        return this;
-    }
 
-    private void quote(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c < 0x20 || c == '<' || Character.isSurrogate(c)) {
-                // A lone surrogate has no bytes in UTF-8, and a pair may be written so as well.
-                out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            } else {
-                out.append(c);
-            }
+        @Override
+        public @Nullable SerializableString getEscapeSequence(int c) {
+            return Character.isSurrogate((char) c)
+                    ? new SerializedString("\\u" + HexFormat.of().toHexDigits((char) c))
+                    : null;
         }
-        out.append('"');
-    }
-
-    @Override
-    public String toString() {
-        return out.toString();
     }
 }

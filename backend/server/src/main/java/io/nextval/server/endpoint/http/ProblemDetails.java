@@ -35,24 +35,25 @@ public final class ProblemDetails {
             String sqlState,
             String hint,
             Map<String, String> moreHeaders) {
-        Json json = new Json();
-        json.object(
-                () -> {
-                    json.field("title", HttpResponseStatus.valueOf(status).reasonPhrase())
-                            .field("status", status)
-                            .field("detail", detail);
-                    if (!sqlState.isEmpty()) {
-                        json.field("sqlstate", sqlState);
-                    }
-                    if (!hint.isEmpty()) {
-                        json.field("hint", hint);
-                    }
-                });
+        String text =
+                Json.DEFAULT.object(
+                        json -> {
+                            json.writeStringField(
+                                    "title", HttpResponseStatus.valueOf(status).reasonPhrase());
+                            json.writeNumberField("status", status);
+                            json.writeStringField("detail", detail);
+                            if (!sqlState.isEmpty()) {
+                                json.writeStringField("sqlstate", sqlState);
+                            }
+                            if (!hint.isEmpty()) {
+                                json.writeStringField("hint", hint);
+                            }
+                        });
         Map<String, String> headers = new HashMap<>(moreHeaders);
         if (status == UNAVAILABLE) {
             headers.put("Retry-After", RETRY_AFTER);
         }
-        byte[] body = (json + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
         return new HttpReply(status, CONTENT_TYPE, body, headers);
     }
 

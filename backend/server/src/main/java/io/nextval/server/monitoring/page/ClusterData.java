@@ -1,5 +1,7 @@
 package io.nextval.server.monitoring.page;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -14,16 +16,23 @@ import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SequenceInfo;
 
+import java.io.IOException;
 import java.util.List;
 
-/** How the cluster is and what happened lately, as JSON for the page. Stateless. */
+/** Writes the cluster's status and recent events as JSON for the web page. Stateless. */
 final class ClusterData {
     private ClusterData() {}
 
+    /** Writes the fields of one array element. */
+    @FunctionalInterface
+    private interface Element<T> {
+        void write(JsonGenerator json, T value) throws IOException;
+    }
+
     /**
-     * @param nearEnds sequences that soon have no numbers, as {@link ExhaustionList}
-     * @param user who asks, empty if nobody logged in
-     * @param events the newest first
+     * @param nearEnds the sequences that will soon be exhausted; see {@link ExhaustionList}
+     * @param events newest first
+     * @param user the requesting user's name, or empty without a login
      */
     static HttpReply of(
             ClusterReport report,
@@ -31,98 +40,113 @@ final class ClusterData {
             List<Event> events,
             String user,
             Actor actor) {
-        Json json = new Json();
-        json.object(
-                () ->
-                        json.field("by", report.by())
-                                .field("version", ServerVersion.current())
-                                .field("user", user)
-                                .field("tolerance", report.tolerance().text())
-                                .array(
-                                        "problems",
-                                        report.problems(),
-                                        (out, found) -> problem(out, found, actor))
-                                .array("nearEnds", nearEnds, ClusterData::nearEnd)
-                                .array("nodes", report.nodes(), ClusterData::node)
-                                .array("groups", report.groups(), ClusterData::group)
-                                .object("now", () -> rates(json, report.now()))
-                                .array("seconds", report.seconds(), ClusterData::second)
-                                .array("events", events, ClusterData::event));
-        return HttpReply.ok(HttpReply.JSON, json.toString());
+        Json.Fields fields =
+                json -> {
+                    json.writeStringField("by", report.by());
+                    json.writeStringField("version", ServerVersion.current());
+                    json.writeStringField("user", user);
+                    json.writeStringField("tolerance", report.tolerance().text());
+                    objects(
+                            json,
+                            "problems",
+                            report.problems(),
+                            (out, p) -> problem(out, p, actor));
+                    objects(json, "nearEnds", nearEnds, ClusterData::nearEnd);
+                    objects(json, "nodes", report.nodes(), ClusterData::node);
+                    objects(json, "groups", report.groups(), ClusterData::group);
+                    rates(json, report.now());
+                    seconds(json, report.seconds());
+                    objects(json, "events", events, ClusterData::event);
+                };
+        return HttpReply.ok(HttpReply.JSON, Json.DEFAULT.object(fields));
     }
 
-    private static void problem(Json json, Problem problem, Actor actor) {
-        String text = problem.textFor(info -> SequenceData.mayRead(actor, info));
-        json.object(() -> json.field("text", text).field("advice", problem.advice()));
+    private static <T> void objects(
+            JsonGenerator json, String name, List<T> values, Element<T> element)
+            throws IOException {
+        json.writeArrayFieldStart(name);
+        for (T value : values) {
+            json.writeStartObject();
+            element.write(json, value);
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
-    private static void nearEnd(Json json, SequenceInfo info) {
-        json.object(
-                () ->
-                        json.field("text", ExhaustionList.text(info))
-                                .field("advice", "raise its MAXVALUE, or let it CYCLE"));
+    private static void strings(JsonGenerator json, String name, List<String> values)
+            throws IOException {
+        json.writeFieldName(name);
+        json.writeArray(values.toArray(String[]::new), 0, values.size());
     }
 
-    private static void rates(Json json, Rates rates) {
-        json.field("numbers", rates.numbers())
-                .field("calls", rates.calls())
-                .field("median", rates.medianNanos())
-                .field("p99", rates.p99Nanos());
+    private static void problem(JsonGenerator json, Problem problem, Actor actor)
+            throws IOException {
+        json.writeStringField("text", problem.textFor(info -> SequenceData.mayRead(actor, info)));
+        json.writeStringField("advice", problem.advice());
     }
 
-    private static void node(Json json, NodeReport node) {
+    private static void nearEnd(JsonGenerator json, SequenceInfo info) throws IOException {
+        json.writeStringField("text", ExhaustionList.text(info));
+        json.writeStringField("advice", "raise its MAXVALUE, or let it CYCLE");
+    }
+
+    private static void rates(JsonGenerator json, Rates rates) throws IOException {
+        json.writeObjectFieldStart("now");
+        json.writeNumberField("numbers", rates.numbers());
+        json.writeNumberField("calls", rates.calls());
+        json.writeNumberField("median", rates.medianNanos());
+        json.writeNumberField("p99", rates.p99Nanos());
+        json.writeEndObject();
+    }
+
+    private static void node(JsonGenerator json, NodeReport node) throws IOException {
         var record = node.known().record();
-        NodeStatus nodeStatus = node.nodeStatus();
-        json.object(
-                () ->
-                        json.field("id", node.id())
-                                .field("host", record.clientHost())
-                                .field("address", record.clientHost() + ':' + record.clientPort())
-                                .field("http", record.httpAddress())
-                                .field("zone", node.known().zone())
-                                .field("up", node.up())
-                                .field("leaving", node.known().leaving())
-                                .field("version", nodeStatus == null ? "" : nodeStatus.version())
-                                .field(
-                                        "clients",
-                                        nodeStatus == null ? -1 : nodeStatus.connections())
-                                .field(
-                                        "diskFree",
-                                        nodeStatus == null ? -1 : nodeStatus.diskFree()));
+        NodeStatus status = node.nodeStatus();
+        json.writeStringField("id", node.id());
+        json.writeStringField("host", record.clientHost());
+        json.writeStringField("address", record.clientHost() + ':' + record.clientPort());
+        json.writeStringField("http", record.httpAddress());
+        json.writeStringField("zone", node.known().zone());
+        json.writeBooleanField("up", node.up());
+        json.writeBooleanField("leaving", node.known().leaving());
+        json.writeStringField("version", status == null ? "" : status.version());
+        json.writeNumberField("clients", status == null ? -1 : status.connections());
+        json.writeNumberField("diskFree", status == null ? -1 : status.diskFree());
     }
 
-    private static void group(Json json, GroupReport group) {
-        json.object(
-                () ->
-                        json.field("group", group.group())
-                                .field("leader", group.leader())
-                                .array("members", group.members(), Json::item)
-                                .array("learners", group.learners(), Json::item)
-                                .field("rate", group.numbersPerSecond())
-                                .array("followers", group.followers(), ClusterData::follower));
+    private static void group(JsonGenerator json, GroupReport group) throws IOException {
+        json.writeNumberField("group", group.group());
+        json.writeStringField("leader", group.leader());
+        strings(json, "members", group.members());
+        strings(json, "learners", group.learners());
+        json.writeNumberField("rate", group.numbersPerSecond());
+        objects(json, "followers", group.followers(), ClusterData::follower);
     }
 
-    private static void follower(Json json, NodeStatus.Follower follower) {
-        json.object(
-                () ->
-                        json.field("node", follower.node())
-                                .field("behind", follower.behind())
-                                .field("seconds", follower.behindSeconds()));
+    private static void follower(JsonGenerator json, NodeStatus.Follower follower)
+            throws IOException {
+        json.writeStringField("node", follower.node());
+        json.writeNumberField("behind", follower.behind());
+        json.writeNumberField("seconds", follower.behindSeconds());
     }
 
-    /** Short, as there are 300. */
-    private static void second(Json json, ActivitySecond second) {
-        json.array(
-                List.of(second.numbers(), second.calls(), second.medianNanos(), second.p99Nanos()),
-                Json::item);
+    /** Writes arrays instead of objects, to keep 300 of them short. */
+    private static void seconds(JsonGenerator json, List<ActivitySecond> seconds)
+            throws IOException {
+        json.writeArrayFieldStart("seconds");
+        for (ActivitySecond second : seconds) {
+            long[] values = {
+                second.numbers(), second.calls(), second.medianNanos(), second.p99Nanos()
+            };
+            json.writeArray(values, 0, values.length);
+        }
+        json.writeEndArray();
     }
 
-    private static void event(Json json, Event event) {
-        json.object(
-                () ->
-                        json.field("time", event.millis())
-                                .field("text", event.text())
-                                .field("user", event.user())
-                                .field("more", event.more()));
+    private static void event(JsonGenerator json, Event event) throws IOException {
+        json.writeNumberField("time", event.millis());
+        json.writeStringField("text", event.text());
+        json.writeStringField("user", event.user());
+        json.writeNumberField("more", event.more());
     }
 }

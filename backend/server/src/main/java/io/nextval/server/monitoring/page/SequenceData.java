@@ -1,5 +1,7 @@
 package io.nextval.server.monitoring.page;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.server.endpoint.http.HttpQuestion;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -9,6 +11,7 @@ import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.SequenceInfo;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,15 +41,20 @@ final class SequenceData {
                                 info -> mayRead(actor, info));
         List<Row> shown = rows.subList(from, rows.size());
         int begin = from;
-        Json json = new Json();
-        json.object(
-                () ->
-                        json.field("all", all.size())
-                                .field("found", found.size())
-                                .field("reachable", last)
-                                .field("from", begin)
-                                .array("rows", shown, (to, row) -> row(to, row, actor)));
-        return HttpReply.ok(HttpReply.JSON, json.toString());
+        String body =
+                Json.DEFAULT.object(
+                        json -> {
+                            json.writeNumberField("all", all.size());
+                            json.writeNumberField("found", found.size());
+                            json.writeNumberField("reachable", last);
+                            json.writeNumberField("from", begin);
+                            json.writeArrayFieldStart("rows");
+                            for (Row row : shown) {
+                                writeRow(json, row, actor);
+                            }
+                            json.writeEndArray();
+                        });
+        return HttpReply.ok(HttpReply.JSON, body);
     }
 
     /** What is no number is 0, as if it was not there. */
@@ -91,28 +99,23 @@ final class SequenceData {
         return actor.mayMonitor(info);
     }
 
-    private static void row(Json json, Row row, Actor actor) {
+    private static void writeRow(JsonGenerator json, Row row, Actor actor) throws IOException {
         SequenceInfo info = row.info();
-        json.object(
-                () -> {
-                    json.field("schema", info.schema())
-                            .field("name", info.name())
-                            .field("group", row.group())
-                            .field("contract", CatalogRows.strictness(info.definition()))
-                            .field("cache", String.valueOf(info.definition().cache()))
-                            .field("cycle", info.definition().cycle())
-                            .field("readable", mayRead(actor, info));
-                    if (mayRead(actor, info)) {
-                        readable(json, info);
-                    }
-                });
-    }
-
-    private static void readable(Json json, SequenceInfo info) {
-        String ends = TimeLeft.text(info);
-        json.field("last", info.isCalled() ? String.valueOf(info.lastValue()) : "")
-                .field("used", info.usedRatio())
-                .field("hour", String.valueOf(info.drawnLastHour()))
-                .field("ends", ends == null ? "" : ends);
+        json.writeStartObject();
+        json.writeStringField("schema", info.schema());
+        json.writeStringField("name", info.name());
+        json.writeNumberField("group", row.group());
+        json.writeStringField("contract", CatalogRows.strictness(info.definition()));
+        json.writeStringField("cache", String.valueOf(info.definition().cache()));
+        json.writeBooleanField("cycle", info.definition().cycle());
+        json.writeBooleanField("readable", mayRead(actor, info));
+        if (mayRead(actor, info)) {
+            String ends = TimeLeft.text(info);
+            json.writeStringField("last", info.isCalled() ? String.valueOf(info.lastValue()) : "");
+            json.writeNumberField("used", info.usedRatio());
+            json.writeStringField("hour", String.valueOf(info.drawnLastHour()));
+            json.writeStringField("ends", ends == null ? "" : ends);
+        }
+        json.writeEndObject();
     }
 }

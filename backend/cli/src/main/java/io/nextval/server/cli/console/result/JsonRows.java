@@ -28,7 +28,7 @@ final class JsonRows implements ResultPrinter {
         String[] keys = new String[columns];
         int[] types = new int[columns];
         for (int i = 0; i < columns; i++) {
-            keys[i] = JsonText.quoted(metaData.getColumnLabel(i + 1));
+            keys[i] = JsonText.of(metaData.getColumnLabel(i + 1));
             types[i] = metaData.getColumnType(i + 1);
         }
         StringBuilder line = new StringBuilder();
@@ -55,6 +55,6 @@ final class JsonRows implements ResultPrinter {
             return Boolean.toString(rows.getBoolean(column));
         }
         boolean number = ResultPrinter.isNumeric(type) && NUMBER.matcher(text).matches();
-        return number ? text : JsonText.quoted(text);
+        return number ? text : JsonText.of(text);
     }
 }

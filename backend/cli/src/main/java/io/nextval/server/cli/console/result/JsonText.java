@@ -1,48 +1,67 @@
 package io.nextval.server.cli.console.result;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.core.util.Separators.Spacing;
+
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
-/** Values as JSON (RFC 8259) in one line. Numbers have all their digits. */
+/** Formats values as JSON on one line, with a space after each colon and comma. Thread-safe. */
 public final class JsonText {
+    private static final JsonFactory FACTORY =
+            new JsonFactoryBuilder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
+    private static final DefaultPrettyPrinter ONE_LINE =
+            new DefaultPrettyPrinter(
+                            Separators.createDefaultInstance()
+                                    .withObjectFieldValueSpacing(Spacing.AFTER)
+                                    .withObjectEntrySpacing(Spacing.AFTER)
+                                    .withArrayValueSpacing(Spacing.AFTER)
+                                    .withObjectEmptySeparator("")
+                                    .withArrayEmptySeparator(""))
+                    .withObjectIndenter(DefaultPrettyPrinter.NopIndenter.instance)
+                    .withArrayIndenter(DefaultPrettyPrinter.NopIndenter.instance);
+
     private JsonText() {}
 
-    /** Of a map with texts as keys, a list, a number, a boolean or null; all else is a text. */
+    /** Formats a map, list, number, boolean or null. Any other value becomes a string. */
     public static String of(@Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(e -> quoted(String.valueOf(e.getKey())) + ": " + of(e.getValue()))
-                    .collect(Collectors.joining(", ", "{", "}"));
-        } else if (value instanceof List<?> list) {
-            return list.stream().map(JsonText::of).collect(Collectors.joining(", ", "[", "]"));
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+            write(json.setPrettyPrinter(ONE_LINE.createInstance()), value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return value == null || value instanceof Number || value instanceof Boolean
-                ? String.valueOf(value)
-                : quoted(value.toString());
+        return text.toString();
     }
 
-    static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"', '\\' -> quoted.append('\\').append(c);
-                case '\n' -> quoted.append("\\n");
-                case '\r' -> quoted.append("\\r");
-                case '\t' -> quoted.append("\\t");
-                default -> {
-                    if (c < 0x20) {
-                        quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-                    } else {
-                        quoted.append(c);
-                    }
-                }
+    private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
+        if (value instanceof Map<?, ?> map) {
+            json.writeStartObject();
+            for (Map.Entry<?, ?> field : map.entrySet()) {
+                json.writeFieldName(String.valueOf(field.getKey()));
+                write(json, field.getValue());
             }
+            json.writeEndObject();
+        } else if (value instanceof List<?> list) {
+            json.writeStartArray();
+            for (Object item : list) {
+                write(json, item);
+            }
+            json.writeEndArray();
+        } else if (value == null || value instanceof Number || value instanceof Boolean) {
+            json.writeObject(value);
+        } else {
+            json.writeString(value.toString());
         }
-        return quoted.append('"').toString();
     }
 }

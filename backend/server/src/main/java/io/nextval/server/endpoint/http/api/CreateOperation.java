@@ -62,8 +62,7 @@ final class CreateOperation {
     }
 
     private static HttpReply answer(int status, SequenceDescription sequence, Json json) {
-        sequence.write(json);
-        byte[] body = (json + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] body = (json.object(sequence::writeFields) + "\n").getBytes(StandardCharsets.UTF_8);
         return new HttpReply(status, HttpReply.JSON, body, Map.of());
     }
 

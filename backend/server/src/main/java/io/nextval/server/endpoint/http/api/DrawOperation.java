@@ -86,17 +86,21 @@ final class DrawOperation {
 
     private static HttpReply json(
             Json json, List<Long> numbers, boolean one, @Nullable SQLWarning warning) {
-        json.object(
-                () -> {
+        Json.Fields fields =
+                out -> {
                     if (one) {
-                        json.field("value", numbers.get(0));
+                        out.writeNumberField("value", numbers.get(0));
                     } else {
-                        json.array("values", numbers, Json::item);
+                        out.writeArrayFieldStart("values");
+                        for (long number : numbers) {
+                            out.writeNumber(number);
+                        }
+                        out.writeEndArray();
                     }
                     if (warning != null) {
-                        json.field("warning", String.valueOf(warning.getMessage()));
+                        out.writeStringField("warning", String.valueOf(warning.getMessage()));
                     }
-                });
-        return HttpReply.ok(HttpReply.JSON, json + "\n");
+                };
+        return HttpReply.ok(HttpReply.JSON, json.object(fields) + "\n");
     }
 }

@@ -78,6 +78,6 @@ final class Parameters {
         if (numbers != null && !numbers.equals("string") && !numbers.equals("number")) {
             throw invalid("numbers is string or number, and not \"" + numbers + '"');
         }
-        return new Json("string".equals(numbers));
+        return "string".equals(numbers) ? Json.NUMBERS_AS_STRINGS : Json.DEFAULT;
     }
 }

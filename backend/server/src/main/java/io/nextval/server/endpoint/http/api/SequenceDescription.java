@@ -1,11 +1,13 @@
 package io.nextval.server.endpoint.http.api;
 
-import io.nextval.server.endpoint.http.Json;
+import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
@@ -59,20 +61,17 @@ record SequenceDescription(
                 unknown ? null : last);
     }
 
-    void write(Json json) {
-        json.object(
-                () -> {
-                    json.field("name", name.toSql());
-                    if (lastValue != null) {
-                        json.field("last_value", lastValue);
-                    }
-                    json.field("type", type)
-                            .field("start", start)
-                            .field("increment", increment)
-                            .field("minvalue", minValue)
-                            .field("maxvalue", maxValue)
-                            .field("cycle", cycle)
-                            .field("cache", cache);
-                });
+    void writeFields(JsonGenerator json) throws IOException {
+        json.writeStringField("name", name.toSql());
+        if (lastValue != null) {
+            json.writeNumberField("last_value", lastValue);
+        }
+        json.writeStringField("type", type);
+        json.writeNumberField("start", start);
+        json.writeNumberField("increment", increment);
+        json.writeNumberField("minvalue", minValue);
+        json.writeNumberField("maxvalue", maxValue);
+        json.writeBooleanField("cycle", cycle);
+        json.writeNumberField("cache", cache);
     }
 }

@@ -34,8 +34,8 @@ final class SequenceQueries {
             throws SQLException {
         parameters.allow(List.of());
         Json json = parameters.json();
-        look(connection, name(name)).write(json);
-        return HttpReply.ok(HttpReply.JSON, json + "\n");
+        SequenceDescription sequence = look(connection, name(name));
+        return HttpReply.ok(HttpReply.JSON, json.object(sequence::writeFields) + "\n");
     }
 
     /** Fails with 42P01 if there is none, and says which was probably meant. */
@@ -96,23 +96,28 @@ final class SequenceQueries {
             throws SQLException {
         boolean more = found.size() > LIST_MAX;
         List<SequenceDescription> shown = more ? found.subList(0, LIST_MAX) : found;
-        Json json = parameters.json();
         String numbers = parameters.text(Parameters.NUMBERS);
-        json.object(
-                () -> {
-                    json.array("sequences", shown, (item, look) -> look.write(item));
+        Json.Fields fields =
+                json -> {
+                    json.writeArrayFieldStart("sequences");
+                    for (SequenceDescription sequence : shown) {
+                        json.writeStartObject();
+                        sequence.writeFields(json);
+                        json.writeEndObject();
+                    }
+                    json.writeEndArray();
                     if (more) {
                         String last = shown.get(LIST_MAX - 1).name().toSql();
-                        json.field(
+                        json.writeStringField(
                                 "next",
                                 "/v1/sequences?after="
                                         + URLEncoder.encode(last, StandardCharsets.UTF_8)
                                         + (numbers == null ? "" : "&numbers=" + numbers));
                     }
                     if (!warning.isEmpty()) {
-                        json.field("warning", warning);
+                        json.writeStringField("warning", warning);
                     }
-                });
-        return HttpReply.ok(HttpReply.JSON, json + "\n");
+                };
+        return HttpReply.ok(HttpReply.JSON, parameters.json().object(fields) + "\n");
     }
 }
