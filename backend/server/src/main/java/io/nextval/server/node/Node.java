@@ -162,7 +162,7 @@ public final class Node implements AutoCloseable {
                                 meters,
                                 listener::connections,
                                 tls::certificateEnds));
-        http.show("/metrics", page::answer);
+        http.addPage("/metrics", page::answer);
         opened(SequenceApi.serve(http, gateway));
         if (needsUsers()) {
             opened(new FirstSuperuser(config.security(), joined, announcement, this::fail));

@@ -61,7 +61,7 @@ final class HttpCallsIT {
     }
 
     private void tellWhatIsCalled() {
-        port.serve(
+        port.setApi(
                 call ->
                         HttpReply.text(
                                         200,
@@ -209,7 +209,7 @@ final class HttpCallsIT {
     @Test
     void whoComesLaterEndsNoCall() throws IOException {
         CompletableFuture<HttpReply> late = new CompletableFuture<>();
-        port.serve(call -> late);
+        port.setApi(call -> late);
         List<Socket> others = new ArrayList<>();
         try (Socket call = say("POST /v1/any HTTP/1.1\r\nHost: " + own() + "\r\n\r\n")) {
             for (int i = 0; i < 2 * ServerLimits.HTTP_CONNECTIONS.asInt(); i++) {

@@ -120,19 +120,19 @@ final class HttpPortIT {
     @Test
     @Tag("thorough")
     void endsAConnectionWhoseAnswerIsNotMadeInTime() throws IOException {
-        port.show("/never", question -> new CompletableFuture<>());
+        port.addPage("/never", request -> new CompletableFuture<>());
         assertThat(get("/never", "localhost")).isEmpty();
     }
 
     @Test
     void answersOneRequestAfterTheOtherOnAConnection() throws IOException {
         CompletableFuture<HttpReply> late = new CompletableFuture<>();
-        port.show("/late", question -> late);
-        port.show(
+        port.addPage("/late", request -> late);
+        port.addPage(
                 "/now",
-                question -> {
+                request -> {
                     late.complete(HttpReply.text(200, "late"));
-                    return HttpReply.text(200, "now " + question.parameter("a")).now();
+                    return HttpReply.text(200, "now " + request.parameter("a")).now();
                 });
         Socket both = say("GET /late HTTP/1.1\r\nHost: [::1]:80\r\n\r\n");
         both.getOutputStream()
@@ -173,7 +173,7 @@ final class HttpPortIT {
 
     @Test
     void showsNothingButHealthToWhoCallsItByAName() throws IOException {
-        port.show("/", question -> HttpReply.text(200, "shown").now());
+        port.addPage("/", request -> HttpReply.text(200, "shown").now());
         for (String own :
                 List.of("127.0.0.1", "127.0.0.1:7652", "localhost:9", "[::1]", "[::1]:9")) {
             assertThat(get("/", own)).startsWith("HTTP/1.1 200 ");

@@ -85,7 +85,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         if (part instanceof LastHttpContent) {
             request = null;
             context.channel().config().setAutoRead(false);
-            if (HttpCalls.at(begun)) {
+            if (ApiDispatcher.isApiRequest(begun)) {
                 connections.awaitCall(context.channel());
             } else {
                 connections.awaitAnswer(context.channel());
@@ -104,7 +104,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest head) {
-        boolean call = HttpCalls.at(head);
+        boolean call = ApiDispatcher.isApiRequest(head);
         boolean reads =
                 HttpMethod.GET.equals(head.method()) || HttpMethod.HEAD.equals(head.method());
         body = new RequestBody(call ? ServerLimits.HTTP_BODY_BYTES.value() : 0);
@@ -127,7 +127,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private static HttpReply tooMuch(HttpRequest head) {
-        return HttpCalls.at(head)
+        return ApiDispatcher.isApiRequest(head)
                 ? ProblemDetails.of(
                         413,
                         "a body has at most " + ServerLimits.HTTP_BODY_BYTES.value() + " bytes",
@@ -147,7 +147,11 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
                 HttpUtil.isKeepAlive(asked) && asked.protocolVersion().equals(HttpVersion.HTTP_1_1);
         var unused =
                 answer.exceptionally(HttpExchanges::failed)
-                        .thenApply(made -> HttpCalls.at(asked) ? ProblemDetails.of(made) : made)
+                        .thenApply(
+                                made ->
+                                        ApiDispatcher.isApiRequest(asked)
+                                                ? ProblemDetails.of(made)
+                                                : made)
                         .thenAccept(made -> send(context, made, stays));
     }
 

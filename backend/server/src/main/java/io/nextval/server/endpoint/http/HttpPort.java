@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.flow.FlowControlHandler;
+import io.nextval.client.settings.Password;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.ServerLimits;
@@ -22,7 +23,7 @@ import io.nextval.server.threads.EventLoops;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,13 +31,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The listening HTTP port of a node. {@code /health/live} answers 200 while the process works,
- * {@code /health/ready} 200 while the node can serve numbers, else 503 and what is missing. Nobody
- * has to log in to ask that. What {@link #show} and {@link #serve} hang in is for those that {@link
- * HttpAuthorizer} lets in.
+ * The HTTP port of a node. {@code /health/live} returns 200 while the process runs. {@code
+ * /health/ready} returns 200 while the node can serve numbers, and otherwise 503 with the reason.
+ * Health checks require no login; {@link HttpAuthorizer} guards the handlers registered with {@link
+ * #addPage} and {@link #setApi}.
  *
- * <p>An orchestrator restarts a node that does not answer here. So nothing waits for a client: all
- * connections are on one event loop, and {@link HttpConnections} ends those that are slow.
+ * <p>An orchestrator restarts a node that does not respond on this port, so the port never waits
+ * for a client: all connections share one event loop, and {@link HttpConnections} closes slow ones.
  */
 public final class HttpPort implements AutoCloseable {
     private static final int PARAMETERS_MAX = 16;
@@ -44,18 +45,18 @@ public final class HttpPort implements AutoCloseable {
 
     private final EventLoopGroup loop = EventLoops.of("http", 1);
     private final HttpConnections connections = new HttpConnections();
-    private final Map<String, HttpResource> forEverybody = new ConcurrentHashMap<>();
-    private final Map<String, HttpResource> shown = new ConcurrentHashMap<>();
+    private final Map<String, HttpHandler> healthChecks = new ConcurrentHashMap<>();
+    private final Map<String, HttpHandler> pages = new ConcurrentHashMap<>();
     private final Channel server;
     private final HostPort address;
     private final HttpAuthorizer authorizer;
-    private final HttpCalls calls;
+    private final ApiDispatcher apiDispatcher;
 
     /**
-     * Binds the address and answers.
+     * Binds the address and starts to serve.
      *
-     * @param missing says what the node lacks to be ready, empty for nothing; asked on the event
-     *     loop, and must answer within a second
+     * @param missing returns why the node is not ready, or an empty string; called on the event
+     *     loop, and must complete within a second
      * @throws StartupException with exit code 4 if the address cannot be bound
      */
     public HttpPort(
@@ -64,12 +65,12 @@ public final class HttpPort implements AutoCloseable {
             Authenticator authenticator,
             ServerTls tls,
             Supplier<CompletableFuture<String>> missing) {
-        forEverybody.put("/health/live", question -> HttpReply.text(200, "live").now());
+        healthChecks.put("/health/live", request -> HttpReply.text(200, "live").now());
         check("/health/ready", missing);
         InetSocketAddress wanted = http.toSocketAddress();
         boolean loopback = !wanted.isUnresolved() && wanted.getAddress().isLoopbackAddress();
         authorizer = new HttpAuthorizer(loopback, security, authenticator);
-        calls = new HttpCalls(authorizer);
+        apiDispatcher = new ApiDispatcher(authorizer);
         ServerBootstrap bootstrap =
                 new ServerBootstrap()
                         .group(loop)
@@ -105,7 +106,7 @@ public final class HttpPort implements AutoCloseable {
      * @param problem asked on the event loop, and must answer within a second
      */
     public void check(String path, Supplier<CompletableFuture<String>> problem) {
-        forEverybody.put(path, question -> problem.get().thenApply(HttpPort::readiness));
+        healthChecks.put(path, request -> problem.get().thenApply(HttpPort::readiness));
     }
 
     private static HttpReply readiness(String lacking) {
@@ -127,45 +128,57 @@ public final class HttpPort implements AutoCloseable {
                 .addLast(new HttpExchanges(connections, this::answer));
     }
 
-    /** Has a resource answer for a path. Any thread, at any time. */
-    public void show(String path, HttpResource resource) {
-        shown.put(path, resource);
+    /** Registers the handler of a path. Any thread may call this at any time. */
+    public void addPage(String path, HttpHandler handler) {
+        pages.put(path, handler);
     }
 
-    /** Has an API answer calls, which are below {@code /v1}. Any thread, at any time. */
-    public void serve(HttpApi api) {
-        calls.serve(api);
+    /**
+     * Registers the handler of all paths under {@code /v1}, which reports errors as {@link
+     * ProblemDetails}. Any thread may call this at any time.
+     */
+    public void setApi(HttpHandler api) {
+        apiDispatcher.setApi(api);
     }
 
     private CompletableFuture<HttpReply> answer(Channel channel, HttpRequest request, String body) {
-        if (HttpCalls.at(request)) {
-            return calls.answer(channel, request, body);
+        if (ApiDispatcher.isApiRequest(request)) {
+            return apiDispatcher.answer(channel, request, body);
         }
         QueryStringDecoder uri =
                 new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8, true, PARAMETERS_MAX);
         String path;
-        Map<String, String> parameters = new HashMap<>();
+        Map<String, List<String>> parameters;
         try {
             path = uri.path();
-            uri.parameters().forEach((name, values) -> parameters.put(name, values.get(0)));
+            parameters = uri.parameters();
         } catch (IllegalArgumentException e) {
             return HttpReply.text(400, "the address is malformed").now();
         }
-        HttpResource open = forEverybody.get(path);
-        if (open != null) {
-            return open.answer(
-                    new HttpQuestion(path, parameters, SessionUser.nobody(""), request.headers()));
+        HttpHandler healthCheck = healthChecks.get(path);
+        if (healthCheck != null) {
+            return healthCheck.handle(pageRequest(request, parameters, SessionUser.nobody("")));
         }
         return authorizer.enter(
                 channel,
                 request,
                 user -> {
-                    HttpResource resource = shown.get(path);
-                    return resource == null
+                    HttpHandler page = pages.get(path);
+                    return page == null
                             ? HttpReply.text(404, "there is no such page; begin at /").now()
-                            : resource.answer(
-                                    new HttpQuestion(path, parameters, user, request.headers()));
+                            : page.handle(pageRequest(request, parameters, user));
                 });
+    }
+
+    private static AuthorizedRequest pageRequest(
+            HttpRequest request, Map<String, List<String>> parameters, SessionUser user) {
+        return new AuthorizedRequest(
+                request.method().name(),
+                List.of(),
+                parameters,
+                user,
+                Password.NONE,
+                request.headers());
     }
 
     /** The address that is listened on, with the real port. */

@@ -1,7 +1,7 @@
 package io.nextval.server.monitoring.metrics;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.endpoint.http.HttpQuestion;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.monitoring.instruments.Meters;
 import io.nextval.server.query.run.Actor;
@@ -84,18 +84,17 @@ public final class MetricsPage implements AutoCloseable {
     }
 
     /** Answers one request. */
-    public CompletableFuture<HttpReply> answer(HttpQuestion question) {
-        return CompletableFuture.supplyAsync(() -> write(question), thread);
+    public CompletableFuture<HttpReply> answer(AuthorizedRequest request) {
+        return CompletableFuture.supplyAsync(() -> write(request), thread);
     }
 
-    private HttpReply write(HttpQuestion question) {
+    private HttpReply write(AuthorizedRequest request) {
         List<MetricSnapshot> all =
-                new ArrayList<>(
-                        metricsCollector.metricFamilies(actor(question.user())).snapshots());
+                new ArrayList<>(metricsCollector.metricFamilies(actor(request.user())).snapshots());
         Jvm.REGISTRY.scrape().forEach(all::add);
         ExpositionFormatWriter writer =
-                ExpositionFormats.init().findWriter(withoutProtobuf(question.header("accept")));
-        boolean packed = question.header("accept-encoding").contains("gzip");
+                ExpositionFormats.init().findWriter(withoutProtobuf(request.header("accept")));
+        boolean packed = request.header("accept-encoding").contains("gzip");
         ByteArrayOutputStream body = new ByteArrayOutputStream(1 << 16);
         try (OutputStream out = packed ? new GZIPOutputStream(body) : body) {
             writer.write(out, new MetricSnapshots(all));

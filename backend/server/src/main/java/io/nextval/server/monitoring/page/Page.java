@@ -2,8 +2,8 @@ package io.nextval.server.monitoring.page;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpPort;
-import io.nextval.server.endpoint.http.HttpQuestion;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.monitoring.instruments.Events;
@@ -48,8 +48,8 @@ public final class Page implements AutoCloseable {
         this.clusterStatus = clusterStatus;
         this.sequences = new SequenceIndex(view, thread);
         EventWatch.begin(view, events, thread);
-        http.show("/api/cluster", this::cluster);
-        http.show("/api/sequences", this::sequences);
+        http.addPage("/api/cluster", this::cluster);
+        http.addPage("/api/sequences", this::sequences);
         if (!view.config().embedded()) {
             var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
         }
@@ -57,8 +57,8 @@ public final class Page implements AutoCloseable {
 
     /** Who looks first would wait until every bit of it was compiled. */
     private void warmUp() {
-        HttpQuestion question = HttpQuestion.own(Map.of());
-        var unused = cluster(question).thenCombine(sequences(question), (one, other) -> one);
+        AuthorizedRequest request = AuthorizedRequest.internal(Map.of());
+        var unused = cluster(request).thenCombine(sequences(request), (one, other) -> one);
     }
 
     /** Shows the page itself, which says that the node is starting until there are data. */
@@ -66,9 +66,9 @@ public final class Page implements AutoCloseable {
         PageFiles.show(http);
     }
 
-    private CompletableFuture<HttpReply> cluster(HttpQuestion question) {
-        Actor actor = actor(question.user());
-        String user = question.user().loggedIn() ? question.user().userName() : "";
+    private CompletableFuture<HttpReply> cluster(AuthorizedRequest request) {
+        Actor actor = actor(request.user());
+        String user = request.user().loggedIn() ? request.user().userName() : "";
         // The first look at many sequences takes longer than anybody waits for the rest.
         Sequences known = sequences.look().exceptionally(problem -> NONE).getNow(NONE);
         List<SequenceInfo> nearEnds =
@@ -84,11 +84,11 @@ public final class Page implements AutoCloseable {
                                 ClusterData.of(report, nearEnds, happened, user, actor));
     }
 
-    private CompletableFuture<HttpReply> sequences(HttpQuestion question) {
-        Actor actor = actor(question.user());
+    private CompletableFuture<HttpReply> sequences(AuthorizedRequest request) {
+        Actor actor = actor(request.user());
         return sequences
                 .look()
-                .thenApplyAsync(found -> SequenceData.of(found.rows(), question, actor), thread);
+                .thenApplyAsync(found -> SequenceData.of(found.rows(), request, actor), thread);
     }
 
     /** A user who was dropped a moment ago owns nothing and may nothing. */

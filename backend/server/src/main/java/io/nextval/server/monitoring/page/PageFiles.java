@@ -24,7 +24,7 @@ final class PageFiles {
                 throw new IllegalStateException(file + " is missing in the jar");
             }
             HttpReply answer = HttpReply.ok(contentType, in.readAllBytes());
-            http.show(path, question -> answer.now());
+            http.addPage(path, request -> answer.now());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

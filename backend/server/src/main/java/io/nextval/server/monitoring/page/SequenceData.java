@@ -2,7 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.nextval.server.endpoint.http.HttpQuestion;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
@@ -28,13 +28,13 @@ final class SequenceData {
 
     private SequenceData() {}
 
-    static HttpReply of(List<Row> all, HttpQuestion question, Actor actor) {
-        List<Row> found = search(all, question.parameter("search"));
+    static HttpReply of(List<Row> all, AuthorizedRequest request, Actor actor) {
+        List<Row> found = search(all, request.parameter("search"));
         int last = Math.min(found.size(), ROWS_MAX);
-        int from = Math.max(0, Math.min(number(question.parameter("from")), last - 1));
+        int from = Math.max(0, Math.min(number(request.parameter("from")), last - 1));
         from -= from % ROWS;
         List<Row> rows =
-                SequenceOrder.of(question.parameter("order"))
+                SequenceOrder.of(request.parameter("order"))
                         .first(
                                 found,
                                 Math.max(1, Math.min(last, from + ROWS)),

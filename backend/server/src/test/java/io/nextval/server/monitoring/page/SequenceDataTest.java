@@ -2,7 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.endpoint.http.HttpQuestion;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SequenceInfo;
@@ -54,12 +54,12 @@ final class SequenceDataTest {
                     row("shop", "also_half", 50, 0, 7));
 
     private static String ask(List<Row> rows, Actor actor, String... parameters) {
-        Map<String, String> given = new HashMap<>();
+        Map<String, List<String>> given = new HashMap<>();
         for (int i = 0; i < parameters.length; i += 2) {
-            given.put(parameters[i], parameters[i + 1]);
+            given.put(parameters[i], List.of(parameters[i + 1]));
         }
-        HttpQuestion question = HttpQuestion.own(given);
-        return new String(SequenceData.of(rows, question, actor).body(), StandardCharsets.UTF_8);
+        AuthorizedRequest request = AuthorizedRequest.internal(given);
+        return new String(SequenceData.of(rows, request, actor).body(), StandardCharsets.UTF_8);
     }
 
     private static List<String> names(String json) {

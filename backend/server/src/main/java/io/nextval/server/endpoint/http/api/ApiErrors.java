@@ -2,7 +2,7 @@ package io.nextval.server.endpoint.http.api;
 
 import io.nextval.client.ClientException;
 import io.nextval.jdbc.SqlErrorDetail;
-import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
 import io.nextval.sql.SqlException;
@@ -35,14 +35,14 @@ final class ApiErrors {
     private ApiErrors() {}
 
     /** Any other problem than a {@link SQLException} is the port's to tell. */
-    static HttpReply answer(Throwable problem, HttpCall call) {
+    static HttpReply answer(Throwable problem, AuthorizedRequest request) {
         if (problem instanceof SQLException error) {
-            return answer(error, call);
+            return answer(error, request);
         }
         throw new CompletionException(problem);
     }
 
-    private static HttpReply answer(SQLException error, HttpCall call) {
+    private static HttpReply answer(SQLException error, AuthorizedRequest request) {
         SqlErrorDetail parts = SqlErrorDetail.of(error);
         String detail = joined(parts.message(), parts.detail());
         String hint = parts.hint();
@@ -64,12 +64,14 @@ final class ApiErrors {
                 status,
                 detail,
                 parts.sqlState(),
-                retry == Retry.UNKNOWN ? advice(call) : withDots(hint, parts.sqlState(), call));
+                retry == Retry.UNKNOWN
+                        ? advice(request)
+                        : withDots(hint, parts.sqlState(), request));
     }
 
     /** Whoever names a sequence after a version does not think of a schema. */
-    private static String withDots(String hint, String sqlState, HttpCall call) {
-        String name = call.path().size() > 1 ? call.path().get(1) : "";
+    private static String withDots(String hint, String sqlState, AuthorizedRequest request) {
+        String name = request.path().size() > 1 ? request.path().get(1) : "";
         if (!name.contains(".")
                 || name.contains("\"")
                 || name.startsWith("public.")
@@ -93,11 +95,11 @@ final class ApiErrors {
     }
 
     /** What to do if nobody knows what came of it. */
-    private static String advice(HttpCall call) {
-        if (!call.method().equals("POST")) {
+    private static String advice(AuthorizedRequest request) {
+        if (!request.method().equals("POST")) {
             return "ask again, that is safe";
         }
-        return IdempotencyKey.isIn(call)
+        return IdempotencyKey.isIn(request)
                 ? "ask again with this key: it gets the same number"
                 : "ask again, and a number may be lost; with an Idempotency-Key header, none is";
     }

@@ -1,7 +1,7 @@
 package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.config.ServerLimits;
-import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 
@@ -22,10 +22,11 @@ final class DrawOperation {
 
     private DrawOperation() {}
 
-    static HttpReply from(Connection connection, String name, HttpCall call) throws SQLException {
-        Parameters parameters = new Parameters(call.parameters());
+    static HttpReply from(Connection connection, String name, AuthorizedRequest request)
+            throws SQLException {
+        Parameters parameters = new Parameters(request.parameters());
         parameters.allow(List.of(IdempotencyKey.PARAMETER, COUNT));
-        String key = IdempotencyKey.of(call, parameters);
+        String key = IdempotencyKey.of(request, parameters);
         Long count = parameters.number(COUNT);
         if (key != null && count != null) {
             throw Parameters.invalid(
@@ -34,7 +35,7 @@ final class DrawOperation {
             throw Parameters.invalid("count is 1 to " + ServerLimits.HTTP_COUNT.value());
         }
         Json body = parameters.json();
-        Json json = AcceptHeader.json(call.header("accept")) ? body : null;
+        Json json = AcceptHeader.json(request.header("accept")) ? body : null;
         if (key != null) {
             return of(connection, name, key, json);
         }

@@ -1,6 +1,6 @@
 package io.nextval.server.endpoint.http.api;
 
-import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +14,8 @@ final class IdempotencyKey {
 
     private IdempotencyKey() {}
 
-    static boolean isIn(HttpCall call) {
-        return !headers(call).isEmpty() || call.parameters().containsKey(PARAMETER);
+    static boolean isIn(AuthorizedRequest request) {
+        return !headers(request).isEmpty() || request.parameters().containsKey(PARAMETER);
     }
 
     /**
@@ -23,12 +23,13 @@ final class IdempotencyKey {
      *
      * @throws SQLDataException 22023 if it is empty, malformed or ambiguous
      */
-    static @Nullable String of(HttpCall call, Parameters parameters) throws SQLDataException {
+    static @Nullable String of(AuthorizedRequest request, Parameters parameters)
+            throws SQLDataException {
         String parameter = parameters.text(PARAMETER);
         if (parameter != null && parameter.isEmpty()) {
             throw Parameters.invalid("key is empty: is the variable set?");
         }
-        List<String> headers = headers(call);
+        List<String> headers = headers(request);
         if (headers.isEmpty()) {
             return parameter;
         } else if (headers.size() > 1) {
@@ -45,9 +46,9 @@ final class IdempotencyKey {
     }
 
     /** Some clients use the older name with X- in front. */
-    private static List<String> headers(HttpCall call) {
-        List<String> values = call.headers().getAll(HEADER);
-        return values.isEmpty() ? call.headers().getAll("X-" + HEADER) : values;
+    private static List<String> headers(AuthorizedRequest request) {
+        List<String> values = request.headers().getAll(HEADER);
+        return values.isEmpty() ? request.headers().getAll("X-" + HEADER) : values;
     }
 
     private static String fromHeader(String value) throws SQLDataException {

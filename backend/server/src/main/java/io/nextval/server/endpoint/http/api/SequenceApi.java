@@ -2,8 +2,9 @@ package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.gateway.Gateway;
-import io.nextval.server.endpoint.http.HttpApi;
-import io.nextval.server.endpoint.http.HttpCall;
+import io.nextval.server.endpoint.gateway.GatewayUser;
+import io.nextval.server.endpoint.http.AuthorizedRequest;
+import io.nextval.server.endpoint.http.HttpHandler;
 import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * The calls about sequences. Asked by the HTTP port on its event loop; each call waits for the
  * cluster on a thread of the gateway. Opened and closed by the node.
  */
-public final class SequenceApi implements HttpApi, AutoCloseable {
+public final class SequenceApi implements HttpHandler, AutoCloseable {
     private static final int CALLS_MAX = ServerLimits.HTTP_CALLS.asInt();
 
     /** Together with a login and a statement, less than the port waits for an answer. */
@@ -48,9 +49,9 @@ public final class SequenceApi implements HttpApi, AutoCloseable {
     /** Answers calls at this port from now on, and shows what describes them. */
     public static SequenceApi serve(HttpPort http, Gateway gateway) {
         SequenceApi api = new SequenceApi(gateway);
-        http.serve(api);
+        http.setApi(api);
         HttpReply description = description();
-        http.show("/openapi.yaml", question -> description.now());
+        http.addPage("/openapi.yaml", request -> description.now());
         return api;
     }
 
@@ -69,13 +70,13 @@ public final class SequenceApi implements HttpApi, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<HttpReply> answer(HttpCall call) {
-        Map<String, Work> works = works(call);
+    public CompletableFuture<HttpReply> handle(AuthorizedRequest request) {
+        Map<String, Work> works = works(request);
         if (works.isEmpty()) {
             return ProblemDetails.of(404, "there is no such call", "", "/openapi.yaml has all")
                     .now();
         }
-        Work work = works.get(call.method().equals("HEAD") ? "GET" : call.method());
+        Work work = works.get(request.method().equals("HEAD") ? "GET" : request.method());
         if (work == null) {
             String allowed = String.join(", ", works.keySet());
             return ProblemDetails.of(405, "this takes " + allowed, "", "")
@@ -90,15 +91,15 @@ public final class SequenceApi implements HttpApi, AutoCloseable {
                             "try again soon, or ask another node")
                     .now();
         }
-        return gateway.run(WAIT_MILLIS, () -> done(call, work))
-                .exceptionally(problem -> ApiErrors.answer(problem, call))
+        return gateway.run(WAIT_MILLIS, () -> done(request, work))
+                .exceptionally(problem -> ApiErrors.answer(problem, request))
                 .whenComplete((answer, problem) -> calls.release());
     }
 
     /** What can be done with what the path names, by method. */
-    private static Map<String, Work> works(HttpCall call) {
-        List<String> path = call.path();
-        Parameters parameters = new Parameters(call.parameters());
+    private static Map<String, Work> works(AuthorizedRequest request) {
+        List<String> path = request.path();
+        Parameters parameters = new Parameters(request.parameters());
         if (!path.get(0).equals(SEQUENCES)) {
             return Map.of();
         }
@@ -114,15 +115,17 @@ public final class SequenceApi implements HttpApi, AutoCloseable {
                     path.get(2).equals("next")
                             ? Map.of(
                                     "POST",
-                                    connection -> DrawOperation.from(connection, path.get(1), call))
+                                    connection ->
+                                            DrawOperation.from(connection, path.get(1), request))
                             : Map.of();
             default -> Map.of();
         };
     }
 
-    private HttpReply done(HttpCall call, Work work) throws SQLException {
+    private HttpReply done(AuthorizedRequest request, Work work) throws SQLException {
         long millis = ServerLimits.HTTP_CALL_MILLIS.value();
-        try (Connection connection = gateway.open(call.gatewayUser(), APPLICATION, millis)) {
+        GatewayUser user = new GatewayUser(request.user(), request.password());
+        try (Connection connection = gateway.open(user, APPLICATION, millis)) {
             return work.on(connection);
         }
     }

@@ -13,31 +13,33 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Takes calls apart, and gives them to the API if {@link HttpAuthorizer} lets them in. */
-final class HttpCalls {
+/**
+ * Decodes API requests and passes those that {@link HttpAuthorizer} allows to the API's handler.
+ */
+final class ApiDispatcher {
     private static final String PREFIX = "/v1/";
 
     private final HttpAuthorizer authorizer;
-    private volatile @Nullable HttpApi api;
+    private volatile @Nullable HttpHandler api;
 
-    HttpCalls(HttpAuthorizer authorizer) {
+    ApiDispatcher(HttpAuthorizer authorizer) {
         this.authorizer = authorizer;
     }
 
-    /** Whether this is a call, or asks for what the port shows. */
-    static boolean at(HttpRequest request) {
+    /** Returns true for an API request, false for a page or health check. */
+    static boolean isApiRequest(HttpRequest request) {
         return request.uri().startsWith(PREFIX);
     }
 
-    /** Who answers from now on. Any thread. */
-    void serve(HttpApi answering) {
-        api = answering;
+    /** Sets the API's handler. Thread-safe. */
+    void setApi(HttpHandler handler) {
+        api = handler;
     }
 
     /** On the port's event loop. */
     CompletableFuture<HttpReply> answer(Channel channel, HttpRequest request, String body) {
-        HttpApi answering = api;
-        if (answering == null) {
+        HttpHandler handler = api;
+        if (handler == null) {
             return HttpReply.text(503, "this node is starting; try again soon").now();
         }
         List<String> path;
@@ -66,13 +68,14 @@ final class HttpCalls {
         return authorizer.enterToCall(
                 channel,
                 request,
-                gatewayUser ->
-                        answering.answer(
-                                new HttpCall(
+                client ->
+                        handler.handle(
+                                new AuthorizedRequest(
                                         request.method().name(),
                                         path,
                                         parameters,
-                                        gatewayUser,
+                                        client.user(),
+                                        client.password(),
                                         request.headers())));
     }
 
