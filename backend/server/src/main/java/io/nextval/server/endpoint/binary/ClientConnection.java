@@ -123,9 +123,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         closing = true;
         handshake.abandon();
         cancelHandshakeDeadline();
-        long penance = handshake.nanosUntilTold(System.nanoTime());
-        if (penance > 0) {
-            var unused = inactive.executor().schedule(place::leave, penance, TimeUnit.NANOSECONDS);
+        long delayNanos = handshake.nanosUntilRejection(System.nanoTime());
+        if (delayNanos > 0) {
+            var unused =
+                    inactive.executor().schedule(place::leave, delayNanos, TimeUnit.NANOSECONDS);
         } else {
             place.leave();
         }

@@ -4,10 +4,12 @@ import io.nextval.client.settings.Password;
 import io.nextval.server.security.auth.SessionUser;
 
 /**
- * Who came by a door, and by what the nodes believe that it is he.
+ * A {@link SessionUser} authenticated on the HTTP or PostgreSQL port, with the credentials that the
+ * {@link Gateway} forwards to the cluster. The client port needs no such type, because it never
+ * logs in on a user's behalf.
  *
- * @param user as the login found out
- * @param password for {@code auth=scram}: what he sent, or what {@link
- *     io.nextval.server.security.auth.Login.Success} has of it; else {@link Password#NONE}
+ * @param user the result of the login
+ * @param password under {@code auth=scram}, the password that the client sent or the keys that its
+ *     SCRAM proof revealed; otherwise {@link Password#NONE}
  */
 public record GatewayUser(SessionUser user, Password password) {}

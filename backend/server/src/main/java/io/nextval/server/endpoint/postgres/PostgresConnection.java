@@ -203,9 +203,10 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
             shared.running().remove(number);
             talk.end();
         }
-        long penance = startupHandshake.nanosUntilTold(System.nanoTime());
-        if (penance > 0) {
-            var unused = inactive.executor().schedule(place::leave, penance, TimeUnit.NANOSECONDS);
+        long delayNanos = startupHandshake.nanosUntilRejection(System.nanoTime());
+        if (delayNanos > 0) {
+            var unused =
+                    inactive.executor().schedule(place::leave, delayNanos, TimeUnit.NANOSECONDS);
         } else {
             place.leave();
         }

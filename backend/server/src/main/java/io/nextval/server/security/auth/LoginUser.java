@@ -3,17 +3,17 @@ package io.nextval.server.security.auth;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user as far as logging in goes.
+ * A user's catalog entry, as far as a login needs it. It holds a secret and does not imply that
+ * anybody has authenticated; a successful login yields a {@link SessionUser}.
  *
- * @param id its id in the catalog
- * @param name its name
- * @param verifier what its password is checked against; null if it has none and cannot log in with
- *     one
+ * @param id the user's id in the catalog
+ * @param name the user's name
+ * @param verifier the SCRAM verifier, or null if the user cannot log in with a password
  */
 public record LoginUser(long id, String name, @Nullable String verifier) {
-    /** Without the verifier. */
+    /** Omits the verifier. */
     @Override
     public String toString() {
-        return "Account[" + id + ", " + name + "]";
+        return "LoginUser[" + id + ", " + name + "]";
     }
 }

@@ -1,22 +1,25 @@
 package io.nextval.server.security.auth;
 
 /**
- * Who a connection acts for.
+ * The result of a login on any port: the identity that a connection keeps for its lifetime. It
+ * holds no credentials and no privileges. A {@link LoginUser} is the input of a login, and {@code
+ * Actor} adds the user's current privileges for one request.
  *
- * @param userId id of the user in the catalog; {@link #NOBODY} if nobody logged in, and then all is
- *     allowed
- * @param userName the user's name, or what a client that did not log in calls itself; may be empty
+ * @param userId the user's id in the catalog, or {@link #NOBODY} if nobody logged in, in which case
+ *     everything is allowed
+ * @param userName the user's name, or the unverified name given by a client that did not log in;
+ *     may be empty
  */
 public record SessionUser(long userId, String userName) {
     /** The user id of a connection that acts as no user of the catalog. */
     public static final long NOBODY = 0;
 
-    /** A connection that nobody logged in on. */
+    /** Returns the identity of a connection without a login. */
     public static SessionUser nobody(String claimedName) {
         return new SessionUser(NOBODY, claimedName);
     }
 
-    /** False if all is allowed, since nobody logged in. */
+    /** Returns false if nobody logged in, in which case everything is allowed. */
     public boolean loggedIn() {
         return userId != NOBODY;
     }
