@@ -251,4 +251,4 @@ tests:
               summary: nextval uses 85% of its memory limit on data
               description: >-
                 At the limit, the cluster refuses whatever would grow its state. Largest consumers:
-                accounts 3MiB; keys 1MiB; sequence public.invoices 4MiB; `nextval status` says how to make room.
+                accounts 3MiB; keys 1MiB; sequence public.invoices 4MiB; `nextval status` shows how to free memory.

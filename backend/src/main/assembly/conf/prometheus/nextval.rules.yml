@@ -1,8 +1,8 @@
-# Alerts for Nextval clusters. Copy this file to the machine of Prometheus and name it under
+# Alerts for Nextval clusters. Copy this file to the Prometheus server and list it under
 # rule_files. Each cluster is one job, with "nextval" in its name.
 #
-# severity: critical = numbers cannot be had, or soon not; warning = look at it today.
-# A restart of one node after the other, an election and an idle cluster raise none of them.
+# severity: critical = numbers are unavailable, or soon will be; warning = investigate today.
+# A rolling restart, an election or an idle cluster fires no alert.
 groups:
   - name: nextval
     rules:
@@ -14,9 +14,9 @@ groups:
         annotations:
           summary: No node of {{ $labels.job }} answers
           description: >-
-            Nobody gets numbers, unless only Prometheus is cut off. Start the nodes: a majority must
-            run. `journalctl -u nextval` says why one has ended. If a majority is lost for good, see
-            docs/recovery.md.
+            No client can get numbers, unless only Prometheus has lost its connection. Start at least a
+            majority of the nodes. `journalctl -u nextval` shows why a node exited. If a majority is
+            permanently lost, see docs/recovery.md.
 
       - alert: NextvalNoLeader
         expr: max by (job, group) (nextval_group_has_leader) == 0
@@ -26,11 +26,11 @@ groups:
         annotations:
           summary: Group {{ $labels.group }} of {{ $labels.job }} has no leader
           description: >-
-            Nobody gets numbers of its sequences. Most often half of the nodes or more are down, or
-            cannot reach each other's Raft port (7651). `nextval status` says which. If a majority
-            is lost for good, see docs/recovery.md.
+            The group's sequences are unavailable. Usually at least half of the nodes are down or cannot
+            reach each other's Raft port (7651); `nextval status` shows which. If a majority is
+            permanently lost, see docs/recovery.md.
 
-      # Long enough for a machine that starts anew.
+      # Long enough for a reboot.
       - alert: NextvalNodeDown
         expr: up{job=~".*nextval.*"} == 0
         for: 10m
@@ -39,21 +39,22 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} of {{ $labels.job }} does not answer
           description: >-
-            The others go on, with fewer to spare. Start it; `journalctl -u nextval` says why it has
-            ended. If its disk is lost, see "Replace a lost disk" in docs/operating.md. If it runs,
-            Prometheus cannot reach its HTTP port; its page of targets says why.
+            The cluster now tolerates fewer failures. Start the node; `journalctl -u nextval` shows why
+            it exited. If its disk is lost, see "Replace a lost disk" in docs/operating.md. If the node
+            is running, Prometheus cannot reach its HTTP port; the Targets page of Prometheus shows why.
 
-      # The node answers Prometheus: one that does not is the alert above.
+      # Only for a node that Prometheus can scrape; otherwise the alert above fires.
       - alert: NextvalMemberCutOff
         expr: min by (job, node) (nextval_member_up) == 0 and on (job, node) nextval_node_info
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} of {{ $labels.job }} runs, but the others do not hear it
+          summary: Node {{ $labels.node }} of {{ $labels.job }} is running but unreachable for its peers
           description: >-
-            It keeps no copy of new numbers, as if it were down. Is its Raft port (7651) open to the
-            other nodes, and theirs to it? Its log and theirs say what is refused.
+            The node does not replicate new numbers, as if it were down. Check that the Raft port (7651)
+            is open in both directions between it and the other nodes. The nodes' logs show refused
+            connections.
 
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10
@@ -61,13 +62,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Group {{ $labels.group }} of {{ $labels.job }} had {{ $value | printf "%.0f" }} changes of
-            its leader in 15 minutes
+            Group {{ $labels.group }} of {{ $labels.job }} had {{ $value | printf "%.0f" }} leader
+            changes in 15 minutes
           description: >-
-            Callers wait for seconds at each. Look for a node that is started again and again, for
-            slow disks, for pauses of virtual machines, and for a network that loses packets.
+            Each leader change can delay calls for seconds. Check for a node that restarts repeatedly,
+            slow disks, paused virtual machines and packet loss.
 
-      # One slow write does not make it: an idle node has few.
+      # One slow fsync must not fire this alert, although an idle node has few fsyncs.
       - alert: NextvalSlowFsync
         expr: >-
           histogram_quantile(0.9, sum by (job, instance, le)
@@ -78,9 +79,9 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} is slow
           description: >-
-            One write in ten takes {{ $value | humanizeDuration }} or longer, and each number waits
-            for a write. Who else uses the disk? `iostat -x 1` shows how busy it is. Nextval wants a
-            local SSD, or a volume with guaranteed writes.
+            One fsync in ten takes {{ $value | humanizeDuration }} or longer, and numbers are returned
+            only after an fsync. Check what else uses the disk; `iostat -x 1` shows its load. Nextval
+            needs a local SSD or a volume with provisioned IOPS.
 
       # High enough for nodes on different continents.
       - alert: NextvalSlowCommit
@@ -91,11 +92,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Numbers of group {{ $labels.group }} of {{ $labels.job }} take long
+          summary: Commits in group {{ $labels.group }} of {{ $labels.job }} are slow
           description: >-
-            One commit in ten takes {{ $value | humanizeDuration }} or longer. It waits for the disks
-            of a majority, the network between them and the leader's processor: see which of them is
-            slow.
+            One commit in ten takes {{ $value | humanizeDuration }} or longer. Check the disks of the
+            voters, the network between them and the leader's CPU.
 
       - alert: NextvalOverloaded
         expr: sum by (job, instance) (rate(nextval_calls_total{outcome="overloaded"}[5m])) > 0
@@ -103,13 +103,13 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.instance }} turns calls away
+          summary: Node {{ $labels.instance }} is overloaded
           description: >-
-            It gets more than it can serve: {{ $value | printf "%.2f" }} calls a second too many.
-            Sequences that need no strict order get faster with CACHE. Does one program ask far more
-            than the others?
+            The node rejects {{ $value | printf "%.2f" }} calls per second because it is overloaded. Use
+            CACHE for sequences that need no strict order, and check whether one application causes most
+            of the load.
 
-      # More than a program that makes its sequences at each start, and much less than all.
+      # The threshold tolerates an application that tries to create its sequences at every start.
       - alert: NextvalCallsRefused
         expr: >-
           sum by (job) (rate(nextval_calls_total{outcome="refused"}[10m]))
@@ -121,8 +121,8 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.job }} are refused"
           description: >-
-            Some program does not get what it asks for: a sequence is used up or gone, or a right is
-            missing. Its own log has the error.
+            An application gets errors, for example because a sequence is exhausted or was dropped, or
+            because a privilege is missing. The application's log has the error.
 
       - alert: NextvalDiskFilling
         expr: nextval_disk_free_bytes < 0.1 * nextval_disk_size_bytes < 20e9
@@ -132,8 +132,8 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left
           description: >-
-            A node whose disk is full ends. Its own files keep to a limit, so most often something
-            else fills it: `du -x` says what.
+            A node exits when its disk is full. The size of its own files is bounded, so usually
+            something else fills the disk; `du -x` shows what.
 
       - alert: NextvalDiskFilling
         expr: nextval_disk_free_bytes < 0.02 * nextval_disk_size_bytes < 2e9
@@ -143,8 +143,9 @@ groups:
         annotations:
           summary: The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left
           description: >-
-            The node ends when nothing is left, and no more numbers are to be had when a majority has
-            ended. Make room now: `du -x` says what takes it. Delete nothing in the node's data directory.
+            The node exits when its disk is full, and the cluster is unavailable once it has lost its
+            quorum. Free disk space now; `du -x` shows what uses it. Do not delete anything in the
+            node's data directory.
 
       - alert: NextvalMemoryFilling
         expr: max by (job, limit) (nextval_memory_used_ratio) >= 0.8
@@ -161,19 +162,19 @@ groups:
             {{ .Labels.kind }} {{ .Value | humanize1024 }}B; {{ end -}}
             {{ range printf "sort_desc(topk(3, max by (schema, sequence) (nextval_sequence_memory_bytes{job=%q})))" $labels.job | query -}}
             sequence {{ .Labels.schema }}.{{ .Labels.sequence }} {{ .Value | humanize1024 }}B; {{ end -}}
-            `nextval status` says how to make room.
+            `nextval status` shows how to free memory.
 
-      # Certificates that live for days are renewed later than this: lower it for them.
+      # Lower this threshold for short-lived certificates, which are renewed closer to their expiry.
       - alert: NextvalCertificateExpires
         expr: nextval_certificate_expiry_timestamp_seconds - time() < 10 * 86400
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
+          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: >-
-            Put a new one in place of the files of tls_cert and tls_key: the node takes it without a
-            restart. If there is a new one already, the node's log says why it cannot be used.
+            Replace the files of tls_cert and tls_key; the node reloads them without a restart. If you
+            have already replaced them, the node's log shows why it cannot use them.
 
       - alert: NextvalCertificateExpires
         expr: nextval_certificate_expiry_timestamp_seconds - time() < 86400
@@ -181,12 +182,12 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
+          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: >-
-            Then clients and other nodes refuse to talk to it. Put a new one in place of the files of
-            tls_cert and tls_key: the node takes it without a restart.
+            Clients and other nodes reject an expired certificate. Replace the files of tls_cert and
+            tls_key; the node reloads them without a restart.
 
-      # A day on which a table was filled does not make it: most of the sequence is left then.
+      # The condition on the used range keeps a single bulk load from firing this alert.
       - alert: NextvalSequenceEnds
         expr: >-
           min by (job, schema, sequence) (nextval_sequence_end_seconds) < 30 * 86400
@@ -196,12 +197,12 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            Sequence {{ $labels.schema }}.{{ $labels.sequence }} of {{ $labels.job }} is used up in
+            Sequence {{ $labels.schema }}.{{ $labels.sequence }} of {{ $labels.job }} will be exhausted in
             {{ $value | humanizeDuration }}
           description: >-
-            That is when its last number is drawn if it goes on as in the last day. Then callers get
-            an error. `ALTER SEQUENCE … MAXVALUE …` raises its end; the column that gets its numbers
-            must have room for larger ones.
+            The estimate uses the rate of the last day. Calls to an exhausted sequence fail. Raise the
+            limit with `ALTER SEQUENCE … MAXVALUE …`, and check that the column that stores the numbers
+            can hold larger values.
 
       - alert: NextvalSequenceEnds
         expr: >-
@@ -212,8 +213,8 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            Sequence {{ $labels.schema }}.{{ $labels.sequence }} of {{ $labels.job }} is used up in
+            Sequence {{ $labels.schema }}.{{ $labels.sequence }} of {{ $labels.job }} will be exhausted in
             {{ $value | humanizeDuration }}
           description: >-
-            Then callers get an error. `ALTER SEQUENCE … MAXVALUE …` raises its end; the column that
-            gets its numbers must have room for larger ones.
+            Calls to an exhausted sequence fail. Raise the limit with `ALTER SEQUENCE … MAXVALUE …`, and
+            check that the column that stores the numbers can hold larger values.

@@ -203,7 +203,7 @@ class ClientConnectionTest {
                         failure -> {
                             assertThat(failure.sqlState()).isEqualTo("54000");
                             assertThat(failure.retry()).isEqualTo(Retry.NEVER);
-                            assertThat(failure.message()).startsWith("the answer cannot be sent");
+                            assertThat(failure.message()).startsWith("the result cannot be sent");
                         });
     }
 }

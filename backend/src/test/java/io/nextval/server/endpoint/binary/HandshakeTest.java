@@ -196,8 +196,8 @@ class HandshakeTest {
                 .containsExactly(
                         new Goodbye(
                                 "28000",
-                                "this server wants a login, which needs a driver of protocol 3;"
-                                        + " the client speaks 2"));
+                                "this server requires a login, which needs a driver with protocol"
+                                        + " version 3; the client speaks 2"));
     }
 
     @Test

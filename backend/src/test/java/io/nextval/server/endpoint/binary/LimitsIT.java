@@ -162,8 +162,10 @@ class LimitsIT {
         assertThat(stranger.receive().frame())
                 .isInstanceOfSatisfying(
                         Goodbye.class,
-                        goodbye -> assertThat(goodbye.reason()).contains("no handshake"));
-        assertGoodbye(silent, "08P01", "no handshake within the time for it, 10000 ms");
+                        goodbye ->
+                                assertThat(goodbye.reason())
+                                        .contains("handshake did not complete"));
+        assertGoodbye(silent, "08P01", "the handshake did not complete within 10000 ms");
         assertOthersAreServed();
     }
 
@@ -174,7 +176,7 @@ class LimitsIT {
             raw();
         }
         await().atMost(LIMIT).until(() -> listener.connections() > 100);
-        assertGoodbye(raw(), "53300", "connections of the address 127.0.0.1 wait to log in");
+        assertGoodbye(raw(), "53300", "connections from 127.0.0.1 are waiting to log in");
         assertThat(early.request(new Ping())).isEqualTo(new Pong());
         clients.forEach(WireClient::close);
         await().atMost(LIMIT).until(() -> listener.connections() == 0);
@@ -221,7 +223,7 @@ class LimitsIT {
         await().atMost(LIMIT).until(() -> unanswered.size() == fit);
         WireClient other = loggedIn();
         other.sendBytes(length(each));
-        assertGoodbye(other, "53200", "leaves no room for one of " + each);
+        assertGoodbye(other, "53200", "leaves no memory for one of " + each);
         assertOthersAreServed();
         answering = true;
         unanswered.forEach(Runnable::run);

@@ -8,24 +8,49 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The page about the figures lists all of them, with their labels, and no others. */
+/**
+ * Keeps the table in {@code docs/metrics.md} equal to {@link Metric}. With {@code
+ * -Dnextval.docs.write=true} among the JVM's options it rewrites the table.
+ */
 @Timeout(30)
 class MetricsDocTest {
     private static final Path PAGE =
             Path.of(System.getProperty("basedir", ".")).resolve("../docs/metrics.md");
+    private static final String HEADER =
+            "| Name | Type | Labels | Description |\n|---|---|---|---|\n";
 
     @Test
-    void thePageListsEveryFigure() throws IOException {
-        List<String> figures = Stream.of(Metric.values()).map(MetricsDocTest::row).toList();
-        assertThat(Files.readAllLines(PAGE).stream().filter(l -> l.startsWith("| `nextval_")))
-                .containsExactlyElementsOf(figures);
+    void pageListsEveryMetric() throws IOException {
+        String page = Files.readString(PAGE);
+        assertThat(page).containsOnlyOnce(HEADER);
+        int start = page.indexOf(HEADER);
+        int end = page.indexOf("\n\n", start) + 1;
+        String rows =
+                Stream.of(Metric.values()).map(MetricsDocTest::row).collect(Collectors.joining());
+        String expected = page.substring(0, start) + HEADER + rows + page.substring(end);
+
+        if (Boolean.getBoolean("nextval.docs.write")) {
+            Files.writeString(PAGE, expected);
+        }
+        assertThat(Files.readString(PAGE))
+                .as("written by this test with -Dtest.argLine=-Dnextval.docs.write=true")
+                .isEqualTo(expected);
     }
 
     private static String row(Metric metric) {
-        String labels = String.join(", ", metric.labels());
-        return "| `" + metric.exposedName() + "` |" + (labels.isEmpty() ? "" : " " + labels) + " |";
+        String labels =
+                metric.labels().stream()
+                        .map(label -> " `" + label + "`")
+                        .collect(Collectors.joining(","));
+        return "| `%s` | %s |%s | %s |\n"
+                .formatted(
+                        metric.exposedName(),
+                        metric.type().name().toLowerCase(Locale.ROOT),
+                        labels,
+                        metric.help());
     }
 }

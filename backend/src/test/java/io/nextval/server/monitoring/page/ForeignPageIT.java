@@ -107,7 +107,8 @@ final class ForeignPageIT {
                             .untilAsserted(
                                     () ->
                                             assertThat(browser.text("body"))
-                                                    .contains("web pages of others may not call"));
+                                                    .contains(
+                                                            "cross-site requests are not allowed"));
                 }
             } finally {
                 site.stop(0);

@@ -107,11 +107,11 @@ final class PageIT {
 
     @Test
     void saysHowTheClusterIsAndWhatToDo() {
-        awaitText("#verdict", "public.scarce has numbers for");
+        awaitText("#verdict", "public.scarce will be exhausted in");
         assertThat(browser.text("#verdict")).contains("raise its MAXVALUE");
         awaitText("#tolerance", "The cluster tolerates 1 more node failure");
         assertThat(browser.text("#nodes thead")).contains("Catalog", "Group 1", "Group 3");
-        assertThat(browser.text("#nodes tbody")).contains("n1", "n2", "★ leads", "✓ follows");
+        assertThat(browser.text("#nodes tbody")).contains("n1", "n2", "★ leader", "✓ follower");
         awaitText("#events", "CREATE SEQUENCE public.scarce");
         assertThat(browser.text("#events")).contains("and 61 more like it", "node n2 started");
     }
@@ -183,6 +183,6 @@ final class PageIT {
         awaitText("#nodes tbody tr:nth-child(3)", "✕ no answer");
         nodes.node(1).close();
         awaitText("#stale", "Node n1 does not answer; this page keeps trying.");
-        awaitText("#stale", "Look from n2");
+        awaitText("#stale", "Open on n2");
     }
 }

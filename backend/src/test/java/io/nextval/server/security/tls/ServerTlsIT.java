@@ -88,7 +88,7 @@ final class ServerTlsIT {
     @Test
     void tellsAClientWithoutTlsThatItIsRequired() throws Exception {
         try (TlsNode node = start(TlsNode.tls(Mode.REQUIRE, own, null))) {
-            assertFailsSoon(node.url("tls=disable"), "28000", "demands TLS", "tls=verify-full");
+            assertFailsSoon(node.url("tls=disable"), "28000", "requires TLS", "tls=verify-full");
         }
     }
 
@@ -250,7 +250,7 @@ final class ServerTlsIT {
                         .with(single.security());
         assertThatThrownBy(() -> ServerTls.of(config))
                 .isInstanceOf(StartupException.class)
-                .hasMessageContaining("know this one as n1.example.org")
+                .hasMessageContaining("reach this node at n1.example.org")
                 .hasMessageContaining("[localhost, 127.0.0.1]");
     }
 }

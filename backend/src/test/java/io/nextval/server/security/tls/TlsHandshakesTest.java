@@ -95,7 +95,7 @@ final class TlsHandshakesTest {
             occupy(tls.clientHandshakes(), ServerTls.THREADS + waiting - 1, until);
             last.writeInbound(hello());
             assertThatThrownBy(() -> tooLate.writeInbound(hello()))
-                    .hasStackTraceContaining("too many TLS handshakes wait");
+                    .hasStackTraceContaining("too many TLS handshakes are queued");
             assertThat(tooLate.isOpen()).isFalse();
             assertThat(last.isOpen()).isTrue();
             assertThat(last.outboundMessages()).isEmpty();

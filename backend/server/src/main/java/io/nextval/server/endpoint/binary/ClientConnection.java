@@ -48,18 +48,18 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
             new Failure(
                     SqlState.INSUFFICIENT_RESOURCES,
                     Retry.SAFE,
-                    "the statements under way use all of this node's memory for them",
+                    "this node's memory for running statements is exhausted",
                     "",
-                    "Send it again after a short pause, or give the node a larger heap.",
+                    "Retry after a short pause, or give the node a larger heap.",
                     0);
     private static final Failure TOO_MANY_REQUESTS =
             new Failure(
                     SqlState.INSUFFICIENT_RESOURCES,
                     Retry.SAFE,
                     ServerLimits.REQUESTS_PER_CONNECTION.value()
-                            + " requests of this connection wait for their answers",
+                            + " requests are pending on this connection, which is the limit",
                     "",
-                    "Send it again once some were answered.",
+                    "Retry after some of them have completed.",
                     0);
 
     private final ServerIdentity identity;
@@ -112,7 +112,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         if (!closing) {
             goodbye(
                     SqlState.PROTOCOL_VIOLATION,
-                    "no handshake within the time for it, "
+                    "the handshake did not complete within "
                             + ServerLimits.HANDSHAKE_MILLIS.value()
                             + " ms");
         }
@@ -202,7 +202,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         if (cluster == null) {
             goodbye(
                     SqlState.CANNOT_CONNECT_NOW,
-                    "this node does not belong to a cluster yet; its log says why");
+                    "this node does not belong to a cluster yet; see its log");
             return;
         }
         cancelHandshakeDeadline();

@@ -110,9 +110,9 @@ final class FrameDecoder extends ByteToMessageDecoder {
                     SqlState.OUT_OF_MEMORY,
                     "large requests of "
                             + large.taken()
-                            + " bytes are under way, which leaves no room for one of "
+                            + " bytes are in progress, which leaves no memory for one of "
                             + length
-                            + "; send smaller ones, or try again soon");
+                            + " bytes; send smaller requests, or try again soon");
         }
         coming = length;
         deadline =

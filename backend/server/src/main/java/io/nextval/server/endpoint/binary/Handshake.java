@@ -99,7 +99,8 @@ final class Handshake {
         if (services.authenticator().auth() == Auth.SCRAM && version < VersionAdapter.LOGIN) {
             login.fail(
                     SqlState.INVALID_AUTHORIZATION,
-                    "this server wants a login, which needs a driver of protocol "
+                    "this server requires a login, which needs a driver with protocol"
+                            + " version "
                             + VersionAdapter.LOGIN
                             + "; the client speaks "
                             + version,

@@ -102,9 +102,9 @@ final class Outbox {
         return new Failure(
                 SqlState.PROGRAM_LIMIT,
                 Retry.NEVER,
-                "the answer cannot be sent: " + e.getMessage(),
+                "the result cannot be sent: " + e.getMessage(),
                 "",
-                "Ask for fewer rows, for example with LIMIT.",
+                "Select fewer rows, for example with LIMIT.",
                 0);
     }
 

@@ -148,7 +148,8 @@ public final class Gateway implements AutoCloseable {
         return new ClientException(
                 SqlState.INSUFFICIENT_RESOURCES,
                 Retry.SAFE,
-                "too many statements wait at this node; nothing was executed, try again soon");
+                "too many statements are queued on this node; nothing was executed,"
+                        + " try again soon");
     }
 
     /** What still runs is interrupted, which ends no call: connections are to be closed before. */

@@ -52,8 +52,8 @@ final class ApiDispatcher {
                 if (!isForm(request)) {
                     return HttpReply.text(
                                     415,
-                                    "a body is a form here, as curl -d sends it; or put the"
-                                            + " parameters behind a ? in the address")
+                                    "the request body must be application/x-www-form-urlencoded, as"
+                                            + " curl -d sends it; or pass the parameters in the query string")
                             .now();
                 }
                 UrlEncoding.addForm(body, parameters);
@@ -61,8 +61,8 @@ final class ApiDispatcher {
         } catch (IllegalArgumentException e) {
             return HttpReply.text(
                             400,
-                            "an address or a form is UTF-8, with %25 for a percent sign; curl"
-                                    + " --data-urlencode 'key=any text' writes it so")
+                            "the URL or form is not valid percent-encoded UTF-8; write a"
+                                    + " percent sign as %25, or use curl --data-urlencode 'key=any text'")
                     .now();
         }
         return authorizer.enterToCall(

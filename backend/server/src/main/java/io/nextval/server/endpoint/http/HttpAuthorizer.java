@@ -98,7 +98,7 @@ final class HttpAuthorizer implements AutoCloseable {
         LoginConnection from = ClientAddresses.connection(channel);
         boolean login = authenticator.auth() != Auth.TRUST;
         if (changes && CsrfCheck.sent(request.headers(), from.tls(), login)) {
-            return HttpReply.text(403, "web pages of others may not call this port").now();
+            return HttpReply.text(403, "cross-site requests are not allowed").now();
         }
         Credentials given = Credentials.read(request.headers().get(HttpHeaderNames.AUTHORIZATION));
         if (!login) {
@@ -121,15 +121,15 @@ final class HttpAuthorizer implements AutoCloseable {
                     ? null
                     : HttpReply.text(
                             403,
-                            "ask by an IP address or as localhost: a name could be a trick of a"
-                                    + " web page");
+                            "the Host header must be an IP address or localhost, to prevent DNS"
+                                    + " rebinding");
         } else if (security.insecure()) {
             return null;
         } else if (authenticator.auth() == Auth.TRUST) {
             return HttpReply.text(
                     403,
-                    "without a login there is only health here: set auth=scram, or"
-                            + " http=127.0.0.1:7652 to see more on the machine itself");
+                    "only health checks are served without authentication; set"
+                            + " auth=scram, or http=127.0.0.1:7652 for local access");
         }
         return ClientAddresses.connection(channel).tls() ? null : withoutTls(request);
     }
@@ -149,13 +149,13 @@ final class HttpAuthorizer implements AutoCloseable {
         if (security.tls().cert() == null) {
             return HttpReply.text(
                     403,
-                    "without TLS there is only health here: set tls_cert and tls_key, or"
-                            + " http=127.0.0.1:7652 to see more on the machine itself");
+                    "only health checks are served without TLS; set tls_cert and"
+                            + " tls_key, or http=127.0.0.1:7652 for local access");
         } else if (request.uri().equals("/") && HostHeader.plausible(host)) {
-            return HttpReply.text(307, "over TLS: https://" + host + "/")
+            return HttpReply.text(307, "TLS is required; use https://" + host + "/")
                     .with("Location", "https://" + host + "/");
         }
-        return HttpReply.text(403, "without TLS there is only health here: ask with https://");
+        return HttpReply.text(403, "only health checks are served without TLS; use https://");
     }
 
     private CompletableFuture<HttpReply> byCertificate(
@@ -181,7 +181,7 @@ final class HttpAuthorizer implements AutoCloseable {
         boolean script = headers.contains(FROM_SCRIPT);
         Credentials given = Credentials.read(headers.get(HttpHeaderNames.AUTHORIZATION));
         if (given == null || headers.getAll(HttpHeaderNames.AUTHORIZATION).size() > 1) {
-            return challenge("this port wants a user and a password", script).now();
+            return challenge("a user name and a password are required", script).now();
         }
         SessionUser remembered = passwords.remembered(given.user(), given.password());
         if (remembered != null) {

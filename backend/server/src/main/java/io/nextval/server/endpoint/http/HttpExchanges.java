@@ -96,11 +96,11 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
 
     private static HttpReply malformed(Throwable cause) {
         if (cause instanceof TooLongHttpLineException) {
-            return HttpReply.text(414, "the address is too long");
+            return HttpReply.text(414, "the URL is too long");
         }
         return cause instanceof TooLongHttpHeaderException
                 ? HttpReply.text(431, "the headers are too long")
-                : HttpReply.text(400, "this is no request of HTTP/1.1");
+                : HttpReply.text(400, "malformed HTTP request");
     }
 
     private void begin(ChannelHandlerContext context, HttpRequest head) {
@@ -111,7 +111,7 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         if (!call && !reads) {
             end(
                     context,
-                    HttpReply.text(405, "only GET: nothing is changed here")
+                    HttpReply.text(405, "this path accepts only GET and HEAD")
                             .with("Allow", "GET, HEAD"));
         } else if (!body.hasRoomFor(HttpUtil.getContentLength(head, 0L))) {
             end(context, tooMuch(head));
@@ -130,10 +130,12 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         return ApiDispatcher.isApiRequest(head)
                 ? ProblemDetails.of(
                         413,
-                        "a body has at most " + ServerLimits.HTTP_BODY_BYTES.value() + " bytes",
+                        "the request body exceeds the limit of "
+                                + ServerLimits.HTTP_BODY_BYTES.value()
+                                + " bytes",
                         "",
                         "")
-                : HttpReply.text(413, "a GET has no body here");
+                : HttpReply.text(413, "this path accepts no request body");
     }
 
     private void answer(ChannelHandlerContext context, HttpRequest asked, String text) {
@@ -160,8 +162,8 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
         if (cause instanceof RejectedExecutionException) {
             return HttpReply.text(503, "this node is stopping");
         }
-        LOG.warn("a request at the HTTP port could not be answered", problem);
-        return HttpReply.text(500, "this could not be answered; the node's log says why");
+        LOG.warn("an HTTP request failed", problem);
+        return HttpReply.text(500, "internal error; see the node's log");
     }
 
     private void end(ChannelHandlerContext context, HttpReply answer) {

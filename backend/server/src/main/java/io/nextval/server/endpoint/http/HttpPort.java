@@ -153,7 +153,7 @@ public final class HttpPort implements AutoCloseable {
             path = uri.path();
             parameters = uri.parameters();
         } catch (IllegalArgumentException e) {
-            return HttpReply.text(400, "the address is malformed").now();
+            return HttpReply.text(400, "the URL is malformed").now();
         }
         HttpHandler healthCheck = healthChecks.get(path);
         if (healthCheck != null) {
@@ -165,7 +165,7 @@ public final class HttpPort implements AutoCloseable {
                 user -> {
                     HttpHandler page = pages.get(path);
                     return page == null
-                            ? HttpReply.text(404, "there is no such page; begin at /").now()
+                            ? HttpReply.text(404, "page not found; the status page is at /").now()
                             : page.handle(pageRequest(request, parameters, user));
                 });
     }

@@ -100,19 +100,20 @@ public final class Admission {
         if (connections >= HeapPlan.OF_JVM.connections()) {
             return "this node has "
                     + connections
-                    + " connections, which is its limit; use fewer, or another node";
+                    + " connections, which is its limit; close some, or use another node";
         }
         if (logins >= ServerLimits.LOGINS.value()) {
             return logins
-                    + " connections wait to log in, which is the limit of this node; try again"
-                    + " soon, or another node";
+                    + " connections are waiting to log in, which is the limit of this"
+                    + " node; try again soon, or use another node";
         }
         int ofHost = loginsOf(host);
         return ofHost >= ServerLimits.LOGINS_PER_ADDRESS.value()
                 ? ofHost
-                        + " connections of the address "
+                        + " connections from "
                         + host
-                        + " wait to log in, which is the limit for one address; try again soon"
+                        + " are waiting to log in, which is the limit for one address; try"
+                        + " again soon"
                 : null;
     }
 

@@ -58,7 +58,7 @@ public final class UnreadReplies {
         for (Reader reader : readers) {
             if (excess > 0) {
                 excess -= reader.unread;
-                reader.close("the replies that clients do not read take too much memory");
+                reader.close("unread replies use too much memory");
             }
         }
     }
@@ -89,7 +89,7 @@ public final class UnreadReplies {
                 lookLater();
             }
             if (count(now) > READER_BYTES_MAX) {
-                close("it does not read its replies");
+                close("the client does not read its replies");
             } else if (taken.get() > BYTES_MAX) {
                 makeRoom();
             }
@@ -110,7 +110,7 @@ public final class UnreadReplies {
             }
             if (left > STALLED_BYTES
                     && now - readNanos > TimeUnit.MILLISECONDS.toNanos(READER_MILLIS_MAX)) {
-                close("it has read nothing for " + READER_MILLIS_MAX + " ms");
+                close("the client has read nothing for " + READER_MILLIS_MAX + " ms");
             }
             lookLater();
         }

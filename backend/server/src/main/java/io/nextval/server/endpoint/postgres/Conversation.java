@@ -184,7 +184,7 @@ final class Conversation {
         } else if (message instanceof FrontendMessage.Invalid body) {
             throw ProtocolErrors.of(body.sqlState(), body.reason());
         } else {
-            throw new MalformedException("a message of the login came after it");
+            throw new MalformedException("unexpected authentication message after login");
         }
     }
 
@@ -288,7 +288,7 @@ final class Conversation {
             return;
         }
         if (!(problem instanceof SQLException || problem instanceof MalformedException)) {
-            LOG.error("a statement of {} failed", channel.remoteAddress(), problem);
+            LOG.error("a statement from {} failed", channel.remoteAddress(), problem);
         }
         failedTransaction |= session.inBlock();
         BackendWriter.errorResponse(

@@ -74,7 +74,7 @@ final class FrontendDecoder extends ByteToMessageDecoder {
             throw new MalformedException(
                     "a message of "
                             + Integer.toUnsignedString(length)
-                            + " bytes is beyond the limit of "
+                            + " bytes exceeds the limit of "
                             + bytesMax);
         }
         int end = head - LENGTH_BYTES + length;
@@ -94,7 +94,8 @@ final class FrontendDecoder extends ByteToMessageDecoder {
     private void expect(ChannelHandlerContext context, int length) {
         if (!large.take(length)) {
             throw new MalformedException(
-                    SqlState.OUT_OF_MEMORY, "too many large messages are under way");
+                    SqlState.OUT_OF_MEMORY,
+                    "too many large messages are in progress; try again soon");
         }
         coming = length;
         deadline =
@@ -103,7 +104,7 @@ final class FrontendDecoder extends ByteToMessageDecoder {
                                 () -> {
                                     context.fireExceptionCaught(
                                             new MalformedException(
-                                                    "a large message was not complete in time"));
+                                                    "timed out while receiving a large message"));
                                 },
                                 ServerLimits.LARGE_FRAME_MILLIS.value(),
                                 TimeUnit.MILLISECONDS);

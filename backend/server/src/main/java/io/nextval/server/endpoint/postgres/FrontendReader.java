@@ -147,7 +147,7 @@ final class FrontendReader {
         need(body, 1);
         char kind = (char) body.readByte();
         if (kind != 'S' && kind != 'P') {
-            throw new MalformedException("neither a statement nor a portal: " + (int) kind);
+            throw new MalformedException("invalid DESCRIBE or CLOSE message subtype " + (int) kind);
         }
         return kind;
     }
@@ -162,7 +162,7 @@ final class FrontendReader {
 
     private static byte[] bytes(ByteBuf body, int length) {
         if (length < 0) {
-            throw new MalformedException("a length is negative");
+            throw new MalformedException("negative length in message");
         }
         need(body, length);
         byte[] bytes = new byte[length];
@@ -173,7 +173,7 @@ final class FrontendReader {
     private static String text(ByteBuf body) {
         int length = body.bytesBefore((byte) 0);
         if (length < 0) {
-            throw new MalformedException("a text has no end");
+            throw new MalformedException("invalid string in message");
         }
         byte[] bytes = bytes(body, length);
         body.skipBytes(1);

@@ -90,7 +90,7 @@ final class Output {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ProtocolErrors.of(SqlState.ADMIN_SHUTDOWN, "the node stops");
+            throw ProtocolErrors.of(SqlState.ADMIN_SHUTDOWN, "the node is shutting down");
         }
     }
 

@@ -123,7 +123,7 @@ final class Portal {
             if (name == null) {
                 throw ProtocolErrors.of(
                         SqlState.NULL_VALUE_NOT_ALLOWED,
-                        "a parameter is null that names a sequence or gives the LIMIT");
+                        "a parameter that supplies a sequence name or a LIMIT must not be null");
             }
             names.add(new NameArgument(parameter, name.toString()));
         }

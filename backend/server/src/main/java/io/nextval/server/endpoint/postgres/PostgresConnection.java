@@ -66,7 +66,9 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
                                 () ->
                                         refuse(
                                                 SqlState.PROTOCOL_VIOLATION,
-                                                "no login within the time for it"),
+                                                "the login did not complete within "
+                                                        + ServerLimits.HANDSHAKE_MILLIS.value()
+                                                        + " ms"),
                                 ServerLimits.HANDSHAKE_MILLIS.value(),
                                 TimeUnit.MILLISECONDS);
     }

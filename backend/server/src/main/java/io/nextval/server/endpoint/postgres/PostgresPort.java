@@ -22,7 +22,7 @@ import io.nextval.server.security.tls.ServerTls;
 public final class PostgresPort extends ListeningPort {
     private static final Kind KIND =
             new Kind(
-                    "address for PostgreSQL's protocol",
+                    "PostgreSQL protocol address",
                     "--postgres",
                     "postgres-io",
                     Math.min(4, Runtime.getRuntime().availableProcessors()),

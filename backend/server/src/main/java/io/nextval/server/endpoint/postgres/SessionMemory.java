@@ -12,8 +12,8 @@ import java.sql.SQLException;
 final class SessionMemory {
     static final String SQL_STATE = SqlState.OUT_OF_MEMORY;
     static final String NO_ROOM =
-            "this node's memory for PostgreSQL sessions is used up; close prepared statements and"
-                    + " portals, or give the node a larger heap";
+            "this node's memory for PostgreSQL sessions is exhausted; close"
+                    + " prepared statements and portals, or give the node a larger heap";
 
     private static final long FREE_BYTES = 8 << 10;
     private static final int OBJECT_BYTES = 64;

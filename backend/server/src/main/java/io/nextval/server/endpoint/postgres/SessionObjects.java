@@ -62,7 +62,7 @@ final class SessionObjects {
         } else if (statementChars + statement.size() > STATEMENT_CHARS_MAX) {
             throw ProtocolErrors.of(
                     SqlState.PROGRAM_LIMIT,
-                    "the prepared statements of this connection have more than "
+                    "the prepared statements of this connection exceed the limit of "
                             + STATEMENT_CHARS_MAX
                             + " characters; close some");
         } else if (!memory.kept().take(bytesOf(name, statement))) {

@@ -86,7 +86,7 @@ final class StartupHandshake {
             abandon();
             var unused = context.close();
         } else {
-            refuse(SqlState.PROTOCOL_VIOLATION, "the login has no such message here");
+            refuse(SqlState.PROTOCOL_VIOLATION, "unexpected message during login");
         }
     }
 
@@ -141,14 +141,14 @@ final class StartupHandshake {
         if (shared.tls().required() && !from.tls()) {
             refuse(
                     SqlState.INVALID_AUTHORIZATION,
-                    "this server demands TLS: connect with sslmode=require or more");
+                    "this server requires TLS; connect with sslmode=require or stricter");
         } else if (user.isEmpty()) {
             refuse(SqlState.INVALID_AUTHORIZATION, "no user name in the startup message");
         } else if (!List.of("", "false", "off", "no", "0")
                 .contains(parameters.getOrDefault("replication", ""))) {
             refuse(
                     SqlState.POSTGRES_FEATURE_NOT_SUPPORTED,
-                    "there is no replication by this protocol");
+                    "replication connections are not supported");
         } else if (DUMP_TOOLS.contains(application)) {
             refuse(
                     SqlState.POSTGRES_FEATURE_NOT_SUPPORTED,

@@ -73,7 +73,7 @@ final class ActivityRecorder implements AutoCloseable {
             }
             add(new Moment(meters.sample(), numbers, committed));
         } catch (RuntimeException e) { // a group that is being opened again
-            LOG.debug("a second is left out", e);
+            LOG.debug("skipped an activity sample", e);
         }
     }
 

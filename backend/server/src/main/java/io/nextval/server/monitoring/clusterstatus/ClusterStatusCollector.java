@@ -117,7 +117,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
         try {
             return new Heard(true, text.isEmpty() ? null : NodeStatusCodec.parse(text));
         } catch (IOException e) {
-            LOG.debug("node {} gave figures of another form", node, e);
+            LOG.debug("cannot parse the status of node {}", node, e);
             return new Heard(true, null);
         }
     }

@@ -35,9 +35,11 @@ public record FaultTolerance(int failures) {
     public String text() {
         if (failures < 0) {
             return "at least one group has no quorum";
+        } else if (failures == 0) {
+            return "the cluster cannot tolerate a node failure";
         }
         return "the cluster tolerates "
-                + (failures == 0 ? "no" : String.valueOf(failures))
+                + failures
                 + (failures == 1 ? " more node failure" : " more node failures");
     }
 }

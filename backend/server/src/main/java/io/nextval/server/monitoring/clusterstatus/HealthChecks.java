@@ -58,7 +58,8 @@ final class HealthChecks {
                     Kind.NODE_DOWN,
                     name,
                     name + " does not answer",
-                    "look whether it runs and reaches the others, and at its log");
+                    "check that the node is running and can reach its peers, then read"
+                            + " its log");
         } else if (nodeStatus != null) {
             disk(name, nodeStatus);
             certificate(name, nodeStatus);
@@ -71,7 +72,7 @@ final class HealthChecks {
                     Kind.DISK_OVERDUE,
                     name,
                     "an fsync on the disk of " + name + " is overdue",
-                    "check the disk; the node takes part again when the disk answers");
+                    "check the disk; the node resumes when the fsync completes");
         }
         long free = nodeStatus.diskFree();
         if (free >= 0 && free < Math.min(DISK_BYTES, nodeStatus.diskSize() / DISK_SHARE)) {
@@ -80,7 +81,7 @@ final class HealthChecks {
                     Kind.DISK_FULL,
                     name,
                     "the disk of " + name + " has only " + left + " left",
-                    "free some: the node stops when it cannot write");
+                    "free disk space; the node exits when it cannot write");
         }
     }
 
@@ -94,15 +95,15 @@ final class HealthChecks {
         long days = left / DAY_SECONDS;
         String when =
                 left <= 0
-                        ? "has ended"
+                        ? "has expired"
                         : days == 0
-                                ? "ends within a day"
-                                : "ends in " + (days == 1 ? "1 day" : days + " days");
+                                ? "expires within a day"
+                                : "expires in " + (days == 1 ? "1 day" : days + " days");
         add(
                 Kind.CERTIFICATE_ENDS,
                 name,
                 "the certificate of " + name + " " + when,
-                "put a new one in its place; the node notices by itself");
+                "replace the certificate files; the node reloads them automatically");
     }
 
     private void group(GroupReport group, List<NodeReport> nodes) {
@@ -112,9 +113,10 @@ final class HealthChecks {
                     Kind.NO_LEADER,
                     name,
                     name + " has no leader",
-                    "more than half of its members must run and reach each other: "
+                    "a majority of its voters must be running and able to reach each"
+                            + " other: "
                             + String.join(", ", group.members())
-                            + "; if too many are lost for good, use nextval recover: see"
+                            + "; if too many are permanently lost, use nextval recover: see"
                             + " docs/recovery.md");
             return;
         }
@@ -124,11 +126,15 @@ final class HealthChecks {
                         Kind.LEADER_UNHEARD,
                         "node " + node.id(),
                         "node " + node.id() + " hears no leader of " + name,
-                        "look whether it reaches node " + group.leader());
+                        "check that it can reach node " + group.leader());
             }
         }
         if (group.group() != 0 && group.slots() == 0) {
-            add(Kind.NO_SLOTS, name, name + " has no slots yet", "it gets them in a moment");
+            add(
+                    Kind.NO_SLOTS,
+                    name,
+                    name + " has no slots yet",
+                    "wait; slots are assigned automatically");
         }
         group.followers().forEach(follower -> follower(follower, group));
     }
@@ -152,12 +158,12 @@ final class HealthChecks {
                     "node " + follower.node(),
                     String.format(
                             Locale.ROOT,
-                            "node %s is %,d entries behind in %s, for %d seconds now",
+                            "node %s is %,d entries behind in %s and has lagged for %d seconds",
                             follower.node(),
                             follower.behind(),
                             group.name(),
                             follower.behindSeconds()),
-                    "look at its log, its disk and its load");
+                    "check the node's log, disk and load");
         }
     }
 }

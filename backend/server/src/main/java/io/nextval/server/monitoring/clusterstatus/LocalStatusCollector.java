@@ -47,7 +47,7 @@ final class LocalStatusCollector {
             free = disk.getUsableSpace();
             size = disk.getTotalSpace();
         } catch (IOException e) {
-            LOG.debug("the disk does not say how full it is", e);
+            LOG.debug("cannot read the disk usage", e);
         }
         return new NodeStatus(
                 ServerVersion.current(),

@@ -103,7 +103,7 @@ final class NodeStatusCodec {
         try {
             return new Reader().read(text);
         } catch (RuntimeException e) {
-            throw new IOException("an answer that has no figures", e);
+            throw new IOException("malformed node status", e);
         }
     }
 

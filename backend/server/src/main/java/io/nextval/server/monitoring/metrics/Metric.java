@@ -4,82 +4,112 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The figures of a node, one row each; {@code docs/metrics.md} lists them. Names follow Prometheus'
- * conventions.
+ * The metrics of a node. Names follow Prometheus' conventions. {@code MetricsDocTest} generates the
+ * table in {@code docs/metrics.md} from this enum.
  */
 enum Metric {
-    NODE_INFO(Type.INFO, "cluster, node, version", "which node this is; always 1"),
-    NUMBERS_TOTAL(Type.COUNTER, "group", "numbers that this node handed out as the leader"),
+    NODE_INFO(Type.INFO, "cluster, node, version", "Identifies the node. Always 1."),
+    NUMBERS_TOTAL(Type.COUNTER, "group", "Numbers that this node issued as leader."),
     CALLS_TOTAL(
             Type.COUNTER,
             "kind, outcome",
-            "answered calls: `next`, `reserve` (a block of a sequence with CACHE), `setval`, `sql`,"
-                    + " `register`, `other`; `ok`, `refused` (an error), `redirected` (to another"
-                    + " node), `unknown` (the ticket tells), `overloaded`, `unavailable` (no"
-                    + " leader)"),
+            "Completed calls. `kind` is `next`, `reserve` (a block of a"
+                    + " sequence with CACHE), `setval`, `sql`, `register` (a new client"
+                    + " session) or `other`. `outcome` is `ok`, `refused` (an error that"
+                    + " a retry would repeat), `redirected` (to another node), `unknown`"
+                    + " (the call may have been executed), `overloaded` or `unavailable`"
+                    + " (no leader)."),
     CALL_DURATION_SECONDS(
             Type.HISTOGRAM,
             "kind",
-            "from the request that was read to the reply that is written: what clients see, less"
-                    + " the network"),
-    SLOW_CALLS_TOTAL(Type.COUNTER, "", "calls that took longer than `slow_call`"),
-    CONNECTIONS(Type.GAUGE, "", "clients that are connected"),
-    LOGINS_TOTAL(Type.COUNTER, "outcome", "logins of clients: `ok`, `refused`"),
-    QUEUE_CALLS(Type.GAUGE, "group", "calls that wait for the log"),
-    BATCH_CALLS(Type.HISTOGRAM, "group", "calls that this node put into one entry of the log"),
+            "Time from reading a request to writing its reply: the latency that"
+                    + " clients see, without the network."),
+    SLOW_CALLS_TOTAL(Type.COUNTER, "", "Calls that took longer than `slow_call`."),
+    CONNECTIONS(Type.GAUGE, "", "Open client connections."),
+    LOGINS_TOTAL(Type.COUNTER, "outcome", "Client logins. `outcome` is `ok` or `refused`."),
+    QUEUE_CALLS(Type.GAUGE, "group", "Calls queued for the Raft log."),
+    BATCH_CALLS(Type.HISTOGRAM, "group", "Calls per log entry proposed by this node."),
     COMMIT_DURATION_SECONDS(
             Type.HISTOGRAM,
             "group",
-            "from an entry that this node hands to the log until it is in the state"),
-    FSYNC_DURATION_SECONDS(Type.HISTOGRAM, "", "forcing the logs to the disk"),
-    GROUP_LEADER(Type.GAUGE, "group", "1 if this node leads the group"),
-    GROUP_HAS_LEADER(Type.GAUGE, "group", "1 if this node has heard of a leader lately"),
-    GROUP_TERM(Type.GAUGE, "group", "Raft's term, which rises with each election"),
-    GROUP_APPLIED_ENTRIES(Type.GAUGE, "group", "entries of the log that are in the state"),
-    LEADER_CHANGES_TOTAL(Type.COUNTER, "group", "how often the group got a leader"),
+            "Time from proposing a log entry on this node until it is applied."),
+    FSYNC_DURATION_SECONDS(Type.HISTOGRAM, "", "Duration of an fsync of a Raft log."),
+    GROUP_LEADER(Type.GAUGE, "group", "1 if this node is the group's leader, otherwise 0."),
+    GROUP_HAS_LEADER(
+            Type.GAUGE, "group", "1 if this node knows of a recently active leader, otherwise 0."),
+    GROUP_TERM(Type.GAUGE, "group", "The Raft term, which increases with each election."),
+    GROUP_APPLIED_ENTRIES(Type.GAUGE, "group", "Log entries applied to the state machine."),
+    LEADER_CHANGES_TOTAL(Type.COUNTER, "group", "Times that this node saw the group get a leader."),
     MEMBER_LAG_ENTRIES(
-            Type.GAUGE, "group, node", "entries that another node lacks; from the leader"),
-    MEMBER_UP(Type.GAUGE, "group, node", "1 if the leader has heard of the node; from the leader"),
-    SNAPSHOTS_TOTAL(Type.COUNTER, "group", "snapshots that this node has saved"),
-    SNAPSHOT_SIZE_BYTES(Type.GAUGE, "group", "of the last one; 0 before the first since the start"),
-    SNAPSHOT_DURATION_SECONDS(Type.GAUGE, "group", "until it was on the disk"),
-    SNAPSHOT_PAUSE_SECONDS(Type.GAUGE, "group", "for how long it held up the log"),
-    SEQUENCES(Type.GAUGE, "group", "sequences"),
-    CLIENTS(Type.GAUGE, "group", "programs that are registered"),
-    ANSWERS_KEPT(Type.GAUGE, "group", "answers that are kept for their tickets"),
-    MEMORY_BUDGET_BYTES(Type.GAUGE, "", "limit on the data of all groups, from the smallest heap"),
+            Type.GAUGE,
+            "group, node",
+            "Log entries by which `node` lags. Reported by the leader only."),
+    MEMBER_UP(
+            Type.GAUGE,
+            "group, node",
+            "1 if the leader has recently heard from `node`, otherwise 0."
+                    + " Reported by the leader only."),
+    SNAPSHOTS_TOTAL(Type.COUNTER, "group", "Snapshots taken by this node."),
+    SNAPSHOT_SIZE_BYTES(
+            Type.GAUGE,
+            "group",
+            "Size of the last snapshot; 0 if the node has taken none since it" + " started."),
+    SNAPSHOT_DURATION_SECONDS(
+            Type.GAUGE, "group", "Time until the last snapshot was on disk, including the pause."),
+    SNAPSHOT_PAUSE_SECONDS(
+            Type.GAUGE, "group", "Time for which the last snapshot blocked the log."),
+    SEQUENCES(Type.GAUGE, "group", "Sequences in the group."),
+    CLIENTS(Type.GAUGE, "group", "Client sessions registered with the group."),
+    ANSWERS_KEPT(
+            Type.GAUGE, "group", "Results kept in the deduplication table for retried requests."),
+    MEMORY_BUDGET_BYTES(
+            Type.GAUGE,
+            "",
+            "Limit on the data of all groups, derived from the smallest heap in" + " the cluster."),
     MEMORY_USED_BYTES(
             Type.GAUGE,
             "kind",
-            "heap that the state counts; toward the budget: `sequences`, `keys`, `accounts`, `comments`,"
-                    + " `grants`, `catalog`, `blocks`; beside it: `clients`, `answers`, `tasks`,"
-                    + " `dropped`, `databases`"),
+            "Heap accounted to the replicated state. The kinds `sequences`,"
+                    + " `keys`, `accounts`, `comments`, `grants`, `catalog` and `blocks`"
+                    + " count toward the budget; `clients`, `answers`, `tasks`, `dropped`"
+                    + " and `databases` do not."),
     MEMORY_USED_RATIO(
             Type.GAUGE,
             "limit",
-            "used part of the budget (`data`), and of the limits on `clients`, `answers`, `accounts`,"
-                    + " `keys` and `sequences`"),
-    LOG_SIZE_BYTES(Type.GAUGE, "group", "files of the log"),
-    DISK_FREE_BYTES(Type.GAUGE, "", "left for the data directory"),
-    DISK_SIZE_BYTES(Type.GAUGE, "", "its file system"),
+            "Used fraction of a limit. `limit` is `data` (the memory budget),"
+                    + " `clients`, `answers`, `accounts`, `keys` or `sequences`."),
+    LOG_SIZE_BYTES(Type.GAUGE, "group", "Size of the Raft log's files."),
+    DISK_FREE_BYTES(Type.GAUGE, "", "Usable space on the file system of the data directory."),
+    DISK_SIZE_BYTES(Type.GAUGE, "", "Size of the file system of the data directory."),
     CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS(
-            Type.GAUGE, "", "when the first of the node's certificates ends; only with TLS"),
+            Type.GAUGE,
+            "",
+            "Unix time at which the node's certificate expires. Reported only" + " with TLS."),
     SEQUENCE_NUMBERS_PER_SECOND(
             Type.GAUGE,
             "schema, sequence",
-            "over the last hour; the ten busiest and the ten fullest sequences that this node"
-                    + " leads"),
+            "Numbers issued per second, averaged over the last hour. Of the"
+                    + " sequences that this node leads, covers the ten busiest and the"
+                    + " ten with the most of their range used."),
     SEQUENCE_MEMORY_BYTES(
             Type.GAUGE,
             "schema, sequence",
-            "heap that the three largest sequences count; only while 80 % of a limit is used"),
-    SEQUENCE_USED_RATIO(Type.GAUGE, "schema, sequence", "part of its numbers that is used"),
+            "Heap accounted to each of the three largest sequences. Reported"
+                    + " only while at least 80% of a limit is used."),
+    SEQUENCE_USED_RATIO(
+            Type.GAUGE,
+            "schema, sequence",
+            "Used fraction of the sequence's range. Covers the same sequences"
+                    + " as `nextval_sequence_numbers_per_second`."),
     SEQUENCE_END_SECONDS(
             Type.GAUGE,
             "schema, sequence",
-            "time until it has none left, at the rate of the last day; only where it ends");
+            "Time until the sequence is exhausted at the rate of the last day."
+                    + " Covers the same sequences as"
+                    + " `nextval_sequence_numbers_per_second`, except those that will not"
+                    + " be exhausted.");
 
-    /** What Prometheus calls them. */
+    /** The Prometheus metric types. */
     enum Type {
         INFO,
         COUNTER,
@@ -97,7 +127,7 @@ enum Metric {
         this.help = help;
     }
 
-    /** As Prometheus shows it; a histogram has several, which begin like this. */
+    /** Returns the metric's name; for a histogram, the common prefix of its series. */
     String exposedName() {
         return "nextval_" + name().toLowerCase(Locale.ROOT);
     }
@@ -110,7 +140,7 @@ enum Metric {
         return labels.isEmpty() ? List.of() : List.of(labels.split(", ", -1));
     }
 
-    /** What it is, with code in backticks. */
+    /** Returns the description, with code in backticks. */
     String help() {
         return help;
     }

@@ -91,7 +91,7 @@ record MetricsCollector(
             metricFamilies.gauge(Metric.DISK_FREE_BYTES, disk.getUsableSpace());
             metricFamilies.gauge(Metric.DISK_SIZE_BYTES, disk.getTotalSpace());
         } catch (IOException e) {
-            LOG.debug("the disk does not say how full it is", e);
+            LOG.debug("cannot read the disk usage", e);
         }
         long ends = certificateEnds.getAsLong();
         if (ends != 0) {

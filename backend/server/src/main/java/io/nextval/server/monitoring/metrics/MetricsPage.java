@@ -99,7 +99,7 @@ public final class MetricsPage implements AutoCloseable {
         try (OutputStream out = packed ? new GZIPOutputStream(body) : body) {
             writer.write(out, new MetricSnapshots(all));
         } catch (IOException e) {
-            throw new UncheckedIOException("nothing is written but memory", e);
+            throw new UncheckedIOException("cannot write the metrics to a buffer", e);
         }
         return new HttpReply(
                 200,

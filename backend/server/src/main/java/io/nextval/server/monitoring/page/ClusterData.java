@@ -87,7 +87,7 @@ final class ClusterData {
 
     private static void nearEnd(JsonGenerator json, SequenceInfo info) throws IOException {
         json.writeStringField("text", ExhaustionList.text(info));
-        json.writeStringField("advice", "raise its MAXVALUE, or let it CYCLE");
+        json.writeStringField("advice", "raise its MAXVALUE or enable CYCLE");
     }
 
     private static void rates(JsonGenerator json, Rates rates) throws IOException {

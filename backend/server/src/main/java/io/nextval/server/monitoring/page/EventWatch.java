@@ -47,7 +47,7 @@ final class EventWatch {
         try {
             look();
         } catch (RuntimeException e) { // a group that is being opened again
-            LOG.debug("the next second will tell", e);
+            LOG.debug("cannot poll for cluster events; retrying in a second", e);
         }
     }
 

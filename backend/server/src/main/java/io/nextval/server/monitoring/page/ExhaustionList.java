@@ -45,7 +45,7 @@ final class ExhaustionList {
     static String text(SequenceInfo info) {
         String name = "sequence " + info.schema() + '.' + info.name();
         return info.numbersLeft().signum() == 0
-                ? name + " has no numbers left"
-                : name + " has numbers for " + TimeLeft.text(info) + " at this rate";
+                ? name + " is exhausted"
+                : name + " will be exhausted in " + TimeLeft.text(info) + " at this rate";
     }
 }

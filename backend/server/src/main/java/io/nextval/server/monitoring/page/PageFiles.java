@@ -21,7 +21,7 @@ final class PageFiles {
     private static void show(HttpPort http, String path, String file, String contentType) {
         try (InputStream in = PageFiles.class.getResourceAsStream(file)) {
             if (in == null) {
-                throw new IllegalStateException(file + " is missing in the jar");
+                throw new IllegalStateException(file + " is missing from the jar");
             }
             HttpReply answer = HttpReply.ok(contentType, in.readAllBytes());
             http.addPage(path, request -> answer.now());

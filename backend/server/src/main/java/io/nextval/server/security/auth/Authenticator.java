@@ -86,7 +86,7 @@ public final class Authenticator {
 
     private static LoginException unsure(String user) {
         return LoginException.starting(
-                "nobody can say now whether there is a user \"" + user + "\"; try again soon");
+                "the cluster cannot currently look up user \"" + user + "\"; try again soon");
     }
 
     private CompletableFuture<SessionUser> certified(LoginConnection connection, String user) {
@@ -94,12 +94,21 @@ public final class Authenticator {
         String name = speaksForOthers ? user : connection.certificateName();
         if (name == null) {
             return refused(
-                    "this server wants a client certificate: connect with TLS, and with the"
-                            + " certificate and the key of the user");
+                    LoginException.refused(
+                            "this server requires a client certificate; connect over TLS with the"
+                                    + " user's certificate and key",
+                            "this server wants a client certificate: connect with TLS, and with"
+                                    + " the certificate and the key of the user"));
         }
         if (!user.isEmpty() && !user.equals(name)) {
             return refused(
-                    "the certificate is that of \"" + name + "\" and not of \"" + user + "\"");
+                    LoginException.refused(
+                            "the certificate belongs to \"" + name + "\", not to \"" + user + "\"",
+                            "the certificate is that of \""
+                                    + name
+                                    + "\" and not of \""
+                                    + user
+                                    + "\""));
         }
         if (!accounts.ready()) {
             return CompletableFuture.failedFuture(starting());
@@ -109,18 +118,20 @@ public final class Authenticator {
                         now -> {
                             LoginUser account = find(now, name);
                             return account == null
-                                    ? refused("role \"" + name + "\" does not exist")
+                                    ? refused(
+                                            LoginException.refused(
+                                                    "role \"" + name + "\" does not exist"))
                                     : CompletableFuture.completedFuture(
                                             admitted(sessionUser(account, name)));
                         });
     }
 
-    private static CompletableFuture<SessionUser> refused(String why) {
-        return CompletableFuture.failedFuture(LoginException.refused(why));
+    private static CompletableFuture<SessionUser> refused(LoginException why) {
+        return CompletableFuture.failedFuture(why);
     }
 
     private static LoginException starting() {
-        return LoginException.starting("the node is starting and knows no users yet");
+        return LoginException.starting("the node is starting and has not loaded the users yet");
     }
 
     /**
@@ -130,7 +141,9 @@ public final class Authenticator {
      */
     public Login login(LoginConnection connection, String user) throws LoginException {
         if (user.isEmpty()) {
-            throw LoginException.refused("this server wants a user and a password");
+            throw LoginException.refused(
+                    "this server requires a user name and a password",
+                    "this server wants a user and a password");
         }
         if (!accounts.ready()) {
             throw starting();

@@ -72,7 +72,7 @@ public final class Login {
         if (accounts.isEmpty()) {
             return CompletableFuture.failedFuture(
                     LoginException.starting(
-                            "the cluster has no users yet: it has not finished its first start"));
+                            "the cluster has no users yet: it has not finished bootstrapping"));
         }
         LoginUser found = Authenticator.find(accounts, user);
         // The mock is made for everybody, so that the time tells nothing.

@@ -34,7 +34,12 @@ public final class LoginException extends Exception {
 
     /** This client cannot log in here, whatever its password. */
     static LoginException refused(String message) {
-        return new LoginException(SqlState.INVALID_AUTHORIZATION, message, message);
+        return refused(message, message);
+    }
+
+    /** The same, with a different wording for the audit log, whose lines are stable. */
+    static LoginException refused(String message, String reason) {
+        return new LoginException(SqlState.INVALID_AUTHORIZATION, message, reason);
     }
 
     /** Nobody can log in yet. */

@@ -103,7 +103,8 @@ public final class PasswordLogins implements AutoCloseable {
         String network = connection.network();
         if (!authenticator.accounts().ready()) {
             return CompletableFuture.failedFuture(
-                    LoginException.starting("the node is starting and knows no users yet"));
+                    LoginException.starting(
+                            "the node is starting and has not loaded the users yet"));
         } else if (!enter(network)) {
             return CompletableFuture.failedFuture(busy());
         }

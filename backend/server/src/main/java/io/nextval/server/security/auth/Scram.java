@@ -76,7 +76,7 @@ public final class Scram {
         return verifier.iterations() < min || verifier.iterations() > max
                 ? "a verifier of "
                         + verifier.iterations()
-                        + " iterations is not taken; allowed are "
+                        + " iterations is not accepted; the allowed range is "
                         + min
                         + " to "
                         + max

@@ -77,14 +77,14 @@ final class CertificateReloader implements AutoCloseable {
             stamps = found;
             unusable = null;
             LOG.info(
-                    "new certificate for new connections: {}, valid until {}",
+                    "loaded a new certificate for new connections: {}, valid until {}",
                     read.certificate().getSubjectX500Principal(),
                     read.certificate().getNotAfter().toInstant());
         } catch (TlsException | RuntimeException e) {
             if (!found.equals(unusable)) {
                 LOG.error(
-                        "the certificate stays the one until {}, since the new files cannot be"
-                                + " used: {}",
+                        "keeping the current certificate, valid until {}, because the new"
+                                + " TLS files cannot be used: {}",
                         current.certificate().getNotAfter().toInstant(),
                         e.getMessage());
             }
@@ -116,10 +116,13 @@ final class CertificateReloader implements AutoCloseable {
         try {
             Set<PosixFilePermission> all = Files.getPosixFilePermissions(key);
             if (all.contains(PosixFilePermission.OTHERS_READ)) {
-                LOG.warn("tls_key {} can be read by every user of this machine: chmod 600", key);
+                LOG.warn(
+                        "tls_key {} is readable by every user of this machine; run chmod"
+                                + " 600 on it",
+                        key);
             }
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.debug("permissions of {} are not known", key, e);
+            LOG.debug("cannot read the permissions of {}", key, e);
         }
     }
 }

@@ -54,6 +54,6 @@ final class PeerHosts {
     }
 
     private static String wayOut(String host) {
-        return ". For a node that is to join from there: ALTER CLUSTER ADD HOST '" + host + "'";
+        return ". To let a node join from that host, run ALTER CLUSTER ADD HOST '" + host + "'";
     }
 }

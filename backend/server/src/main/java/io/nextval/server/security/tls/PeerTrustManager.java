@@ -66,14 +66,14 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
                             + HostNames.names(chain[0])
                             + ", not for "
                             + host
-                            + ", where this node looks for it");
+                            + ", the host that this node connected to");
         }
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
             throws CertificateException {
-        throw new CertificateException("only engines are checked");
+        throw new CertificateException("certificate checks require an SSLEngine");
     }
 
     /** Of the node's own client, which uses sockets. */
@@ -92,13 +92,13 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        throw new CertificateException("only engines are checked");
+        throw new CertificateException("certificate checks require an SSLEngine");
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        throw new CertificateException("only engines are checked");
+        throw new CertificateException("certificate checks require an SSLEngine");
     }
 
     @Override

@@ -71,7 +71,8 @@ public final class ServerTls implements AutoCloseable {
                         new LinkedBlockingQueue<>(ServerLimits.TLS_HANDSHAKES_WAITING.asInt()),
                         new DefaultThreadFactory(name, true),
                         (task, full) -> {
-                            throw new RejectedExecutionException("too many TLS handshakes wait");
+                            throw new RejectedExecutionException(
+                                    "too many TLS handshakes are queued");
                         });
         threads.allowCoreThreadTimeOut(true);
         return threads;
@@ -236,14 +237,14 @@ public final class ServerTls implements AutoCloseable {
     private TlsContexts peers() {
         CertificateReloader watched = files;
         if (watched == null) {
-            throw new IllegalStateException("there is no TLS between the nodes");
+            throw new IllegalStateException("TLS between nodes is not configured");
         }
         return watched.current();
     }
 
     private static SslContext present(@Nullable SslContext context) {
         if (context == null) {
-            throw new IllegalStateException("there is no TLS between the nodes");
+            throw new IllegalStateException("TLS between nodes is not configured");
         }
         return context;
     }
@@ -266,7 +267,7 @@ public final class ServerTls implements AutoCloseable {
     private void clientFailed(Channel channel, Throwable cause) {
         String why = TlsFailures.describe(cause);
         if (!(cause instanceof ClosedChannelException) && gate.opens("client " + why)) {
-            LOG.info("no TLS with the client {}: {}", channel.remoteAddress(), why);
+            LOG.info("TLS handshake with client {} failed: {}", channel.remoteAddress(), why);
         }
     }
 
@@ -289,7 +290,8 @@ public final class ServerTls implements AutoCloseable {
         if (!TlsFailures.isBrokenOff(cause)
                 && gate.opens("peer " + host(channel.remoteAddress()) + why)) {
             LOG.warn(
-                    "{} was refused at the Raft port, it is no node of this cluster: {}",
+                    "{} was refused at the Raft port because it is not a node of this"
+                            + " cluster: {}",
                     channel.remoteAddress(),
                     why);
         }
@@ -299,8 +301,8 @@ public final class ServerTls implements AutoCloseable {
         SocketAddress from = context.channel().remoteAddress();
         if (gate.opens("plain peer " + host(from))) {
             LOG.warn(
-                    "{} was refused at the Raft port: it does not speak TLS. If it is a node, it"
-                            + " needs tls_cert, tls_key and tls_ca as this one",
+                    "{} was refused at the Raft port: it does not use TLS. If it is a"
+                            + " node, set its tls_cert, tls_key and tls_ca",
                     from);
         }
         var unused = context.close();
@@ -313,9 +315,8 @@ public final class ServerTls implements AutoCloseable {
                         ? new Goodbye(SqlState.PROTOCOL_VIOLATION, "this server does not speak TLS")
                         : new Goodbye(
                                 SqlState.INVALID_AUTHORIZATION,
-                                "this server demands TLS; set tls=verify-full in the URL, and"
-                                        + " tlsRootCert to the PEM file of the authority that signed"
-                                        + " its certificate");
+                                "this server requires TLS; set tls=verify-full in the URL, and"
+                                        + " tlsRootCert to the PEM file of the CA that signed its certificate");
         byte[] frame = FrameCodec.encode(0, goodbye);
         var written = context.writeAndFlush(Unpooled.wrappedBuffer(frame));
         written.addListener(done -> end(context));

@@ -119,9 +119,9 @@ record TlsContexts(
                             + files.cert
                             + " is for "
                             + HostNames.names(certificate)
-                            + ", but the other nodes know this one as "
+                            + ", but the other nodes reach this node at "
                             + host
-                            + " and will refuse it; make a certificate with subjectAltName = "
+                            + " and will refuse it; issue a certificate with subjectAltName = "
                             + host);
         }
     }

@@ -90,7 +90,8 @@ public final class TlsFailures {
         }
         int alert = message.indexOf(ALERT);
         if (alert >= 0) {
-            return "it refused: " + meaning(message.substring(alert + ALERT.length()));
+            return "it rejected the handshake: "
+                    + meaning(message.substring(alert + ALERT.length()));
         }
         return message;
     }
@@ -101,13 +102,14 @@ public final class TlsFailures {
 
     private static String meaning(String alert) {
         return switch (alert) {
-            case "certificate_required" -> alert + ", this node showed no certificate";
+            case "certificate_required" -> alert + ", this node presented no certificate";
             case "bad_certificate", "certificate_unknown", "unknown_ca", "certificate_expired" ->
                     alert
-                            + ", it does not accept the certificate of this node: was it signed by"
-                            + " the other's authority, is it for this host, is it still valid?";
+                            + ", it does not accept this node's certificate; check that the"
+                            + " certificate is signed by a CA that the peer trusts, names this"
+                            + " host and has not expired";
             case "handshake_failure", "protocol_version" ->
-                    alert + ", no version of TLS or no cipher in common";
+                    alert + ", no TLS version or cipher suite in common";
             default -> alert;
         };
     }

@@ -1,10 +1,10 @@
 'use strict';
-// Asks this node for data and shows it. What users named goes into the page as text, never as HTML.
+// Polls this node and renders the result. User-supplied names are inserted as text, never as HTML.
 
 const $ = id => document.getElementById(id);
 const SVG = 'http://www.w3.org/2000/svg';
 
-// ---- words and numbers -------------------------------------------------------------------------
+// ---- formatting ---------------------------------------------------------------------------------
 
 /** With commas; 64-bit values come as text, and stay exact. */
 const digits = value => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
@@ -70,7 +70,7 @@ function parts(parent, texts) {
   values.forEach((text, i) => set(parent.children[i], text));
 }
 
-// ---- asking ------------------------------------------------------------------------------------
+// ---- requests ----------------------------------------------------------------------------------
 
 async function ask(path) {
   const response = await fetch(new URL(path, location.origin), { // without a password in the address
@@ -90,7 +90,7 @@ async function keep(millis, work) {
   }
 }
 
-// ---- how the cluster is ------------------------------------------------------------------------
+// ---- cluster status ----------------------------------------------------------------------------
 
 let cluster = null;
 let heard = null;
@@ -110,21 +110,21 @@ async function lookAtCluster() {
   }
 }
 
-/** Says what is wrong between this page and its node, and where else to look. */
+/** Reports why the node cannot be polled, with links to the pages of other nodes. */
 function showStale(problem) {
   const stale = $('stale');
   document.body.classList.toggle('old', heard !== null);
   const node = cluster ? `Node ${cluster.by}` : 'This node';
-  const since = heard ? ` What you see is from ${clock(heard)}.` : '';
-  const why = problem.status === 401 ? `Your login has ended.${since}`
+  const since = heard ? ` Last updated at ${clock(heard)}.` : '';
+  const why = problem.status === 401 ? `Your login is no longer valid.${since}`
       : problem.status === 404 ? `${node} is starting.${since}`
-      : problem.status ? `${node} says: ${problem.message}.${since}`
+      : problem.status ? `${node} returned an error: ${problem.message}.${since}`
       : `${node} does not answer; this page keeps trying.${since}`;
   if (stale.hidden || stale.dataset.why !== why) {
     stale.dataset.why = why;
     stale.replaceChildren(why);
     if (problem.status === 401) link(stale, 'Log in again', '/');
-    else if (!problem.status) elsewhere().forEach(([id, page]) => link(stale, `Look from ${id}`, page));
+    else if (!problem.status) elsewhere().forEach(([id, page]) => link(stale, `Open on ${id}`, page));
     stale.hidden = false;
     document.title = `✕ Nextval`;
   }
@@ -152,22 +152,22 @@ function showVerdict() {
   const troubles = [...cluster.problems, ...cluster.nearEnds];
   const up = cluster.nodes.filter(node => node.up).length;
   const [state, sign, text] =
-      leaderless === cluster.groups.length ? ['bad', '✕', 'No numbers can be drawn']
-      : leaderless ? ['bad', '✕', 'Some numbers can not be drawn']
-      : troubles.length ? ['warn', '▲', 'Numbers are served, but look at this']
-      : ['good', '✓', 'All is well'];
+      leaderless === cluster.groups.length ? ['bad', '✕', 'All sequences are unavailable']
+      : leaderless ? ['bad', '✕', 'Some sequences are unavailable']
+      : troubles.length ? ['warn', '▲', 'The cluster is available but needs attention']
+      : ['good', '✓', 'The cluster is healthy'];
   $('verdict').className = state;
   set($('headline'), `${sign} ${text}`);
   set($('tolerance'), capital(cluster.tolerance));
   document.title = `${sign} Nextval`;
   const told = troubles.length ? troubles
-      : [{text: `${up === 1 ? 'the node answers' : `all ${up} nodes answer`}, every group has a leader`, advice: ''}];
+      : [{text: `${up === 1 ? 'the node answers' : `all ${up} nodes answer`} and every group has a leader`, advice: ''}];
   fill($('problems'), told, () => make('li', '', make('b'), make('span')), (li, problem) => {
     set(li.children[0], capital(problem.text));
     set(li.children[1], problem.advice ? `: ${problem.advice}` : '');
   });
   set($('seen'), `seen from node ${cluster.by}, version ${cluster.version}`
-      + (cluster.user ? `, by ${cluster.user}` : ''));
+      + (cluster.user ? `, logged in as ${cluster.user}` : ''));
 }
 
 // ---- rates and latencies -----------------------------------------------------------------------
@@ -271,7 +271,7 @@ class Plot {
     this.cursor.setAttribute('d',
         this.chosen < 0 ? '' : `M${this.x(this.chosen)} 0V${Plot.HEIGHT - Plot.BOTTOM}`);
     this.write(this.nothing, this.width / 2, Plot.HEIGHT / 2,
-        values.length ? '' : 'nothing was drawn in the last five minutes');
+        values.length ? '' : 'no calls in the last five minutes');
     this.write(this.begin, Plot.LEFT, Plot.HEIGHT - 4, values.length ? '5 minutes ago' : '');
     this.write(this.end, this.width, Plot.HEIGHT - 4, values.length ? 'now' : '');
     this.tell(greatest);
@@ -324,8 +324,8 @@ class Plot {
   }
 }
 
-const ratePlot = new Plot('rate-plot', 'Numbers a second', linear, rate, ['rate']);
-const latencyPlot = new Plot('latency-plot', 'Time of a call', logarithmic, duration, ['median', 'p99']);
+const ratePlot = new Plot('rate-plot', 'Numbers per second', linear, rate, ['rate']);
+const latencyPlot = new Plot('latency-plot', 'Call latency', logarithmic, duration, ['median', 'p99']);
 
 // ---- nodes and groups --------------------------------------------------------------------------
 
@@ -337,10 +337,10 @@ function part(node, group) {
   const behind = follower && follower.seconds > 2 ? `, ${digits(follower.behind)} behind` : '';
   return !group.members.includes(node.id) && !group.learners.includes(node.id) ? ['none', '–']
       : !node.up ? ['down', '✕ no answer']
-      : group.leader === node.id ? ['leads', '★ leads']
+      : group.leader === node.id ? ['leads', '★ leader']
       : !group.leader ? ['down', '✕ no leader']
-      : group.learners.includes(node.id) ? ['learns', `◌ learns${behind}`]
-      : [behind ? 'late' : 'follows', `${behind ? '▲' : '✓'} follows${behind}`];
+      : group.learners.includes(node.id) ? ['learns', `◌ learner${behind}`]
+      : [behind ? 'late' : 'follows', `${behind ? '▲' : '✓'} follower${behind}`];
 }
 
 function showNodes() {
@@ -384,7 +384,7 @@ async function lookAtSequences() {
     const answer = await ask(`api/sequences?${wanted}`);
     if (mine === question) showSequences(answer);
   } catch (problem) {
-    // The other question tells the user what is wrong.
+    // The request for the cluster status reports the error.
   }
 }
 
@@ -397,21 +397,21 @@ function showSequences(answer) {
   $('sequences').hidden = !rows.length;
   $('none').hidden = rows.length > 0;
   set($('none'), all ? `No sequence has “${searched}” in its name.`
-      : 'There is no sequence yet. The first: CREATE SEQUENCE orders');
+      : 'There are no sequences yet. Create one with CREATE SEQUENCE orders');
   $('pages').hidden = reachable <= 50;
   $('back').disabled = from === 0;
   $('more').disabled = from + rows.length >= reachable;
   set($('range'), `${digits(from + 1)} to ${digits(from + rows.length)}`
-      + (reachable < found ? `; search to see those behind the first ${digits(reachable)}` : ''));
+      + (reachable < found ? `; search to see those after the first ${digits(reachable)}` : ''));
 }
 
 function showSequence(row, s) {
-  const secret = s.readable ? null : 'not yours';
+  const secret = s.readable ? null : 'no permission';
   parts(cell(row, 0, 'name'), {span: `${s.schema}.`, b: s.name});
   cell(row, 1, 'number', secret ?? (s.last === '' ? 'none yet' : digits(s.last)), 'last value ');
   showUse(cell(row, 2, 'use'), s);
   cell(row, 3, 'number', s.readable ? digits(s.hour) : '–', '', ' in the last hour');
-  cell(row, 4, '', s.cycle ? 'for ever, it cycles' : s.ends || '–', 'lasts ');
+  cell(row, 4, '', s.cycle ? 'unlimited (cycles)' : s.ends || '–', 'time left ');
   cell(row, 5, '', s.contract === 'cached' ? `cached, ${digits(s.cache)}` : s.contract);
   cell(row, 6, 'number', String(s.group), 'group ');
 }
@@ -442,7 +442,7 @@ $('order').addEventListener('change', lookAnew);
 $('back').addEventListener('click', () => turn(-50));
 $('more').addEventListener('click', () => turn(50));
 
-// ---- lately ------------------------------------------------------------------------------------
+// ---- events ------------------------------------------------------------------------------------
 
 function showEvents() {
   fill($('events'), cluster.events, () => make('li', '', make('time'), make('span'), make('small')), (li, event) => {

@@ -41,7 +41,7 @@ final class GatewayTest {
             }
             assertThatThrownBy(() -> gateway.run(60_000, () -> 0).get())
                     .hasCauseInstanceOf(SQLException.class)
-                    .hasMessageContaining("too many statements wait");
+                    .hasMessageContaining("too many statements are queued");
             assertThat(begun.get()).isLessThanOrEqualTo(running);
             end.countDown();
             CompletableFuture.allOf(taken.toArray(new CompletableFuture<?>[0])).get();

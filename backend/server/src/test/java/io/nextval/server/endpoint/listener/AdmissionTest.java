@@ -39,15 +39,15 @@ class AdmissionTest {
         for (int i = 0; i < ServerLimits.LOGINS_PER_ADDRESS.value(); i++) {
             assertAdmitted(enter("a"));
         }
-        assertRefused(enter("a"), "connections of the address a");
+        assertRefused(enter("a"), "connections from a");
         assertAdmitted(enter("b"));
         places.get(0).loggedIn();
         assertAdmitted(enter("a"));
-        assertRefused(enter("a"), "connections of the address a");
+        assertRefused(enter("a"), "connections from a");
         places.get(1).leave();
         places.get(1).leave();
         assertAdmitted(enter("a"));
-        assertRefused(enter("a"), "connections of the address a");
+        assertRefused(enter("a"), "connections from a");
     }
 
     @Test
@@ -55,7 +55,7 @@ class AdmissionTest {
         for (int i = 0; i < ServerLimits.LOGINS.value(); i++) {
             assertAdmitted(enter("host" + i));
         }
-        assertRefused(enter("late"), "1000 connections wait to log in");
+        assertRefused(enter("late"), "1000 connections are waiting to log in");
         places.get(0).leave();
         assertAdmitted(enter("late"));
     }
@@ -78,11 +78,11 @@ class AdmissionTest {
             enter("a");
         }
         for (int i = 0; i < ServerLimits.REFUSALS.value(); i++) {
-            assertRefused(enter("a"), "wait to log in");
+            assertRefused(enter("a"), "are waiting to log in");
         }
         assertThat(enter("a").verdict()).isEqualTo(Admission.Verdict.CLOSED);
         places.get(ServerLimits.LOGINS_PER_ADDRESS.asInt()).leave();
-        assertRefused(enter("a"), "wait to log in");
+        assertRefused(enter("a"), "are waiting to log in");
     }
 
     /** One machine can have every address of such a network. */
@@ -93,7 +93,7 @@ class AdmissionTest {
         }
         assertRefused(
                 enterFrom("2001:db8:0:7:ffff:ffff:ffff:ffff"),
-                "connections of the address 2001:db8:0:7::/64 wait to log in");
+                "connections from 2001:db8:0:7::/64 are waiting to log in");
         assertAdmitted(enterFrom("2001:db8:0:8::1"));
         assertAdmitted(enterFrom("10.0.0.1"));
         assertThat(admission.loginsOf("10.0.0.1")).isEqualTo(1);

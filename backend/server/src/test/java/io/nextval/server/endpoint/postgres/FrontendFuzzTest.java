@@ -74,7 +74,7 @@ final class FrontendFuzzTest {
         head.writeByte('Q').writeInt(ServerLimits.POSTGRES_MESSAGE_BYTES.asInt() + 1);
         assertThatThrownBy(() -> channel.writeInbound(head))
                 .hasRootCauseInstanceOf(MalformedException.class)
-                .hasMessageContaining("beyond the limit");
+                .hasMessageContaining("exceeds the limit");
         var unused = channel.close();
     }
 

@@ -15,8 +15,8 @@ class FaultToleranceTest {
     /** A letter is a node, a word the voters of a group. */
     @ParameterizedTest
     @CsvSource({
-        "a,             a,     0,  the cluster tolerates no more node failures",
-        "ab,            ab,    0,  the cluster tolerates no more node failures",
+        "a,             a,     0,  the cluster cannot tolerate a node failure",
+        "ab,            ab,    0,  the cluster cannot tolerate a node failure",
         "abcd,          abcd,  1,  the cluster tolerates 1 more node failure",
         "abcde abcde,   abcde, 2,  the cluster tolerates 2 more node failures",
         "abcde abcde,   abcd,  1,  the cluster tolerates 1 more node failure",

@@ -108,11 +108,11 @@ class HealthChecksTest {
     void tellsOfCertificatesThatEndWithinTwoWeeks() {
         assertThat(certificate(14 * DAY)).isEmpty();
         assertThat(certificate(14 * DAY - 1))
-                .containsExactly("the certificate of node n1 ends in 13 days");
-        assertThat(certificate(DAY)).containsExactly("the certificate of node n1 ends in 1 day");
+                .containsExactly("the certificate of node n1 expires in 13 days");
+        assertThat(certificate(DAY)).containsExactly("the certificate of node n1 expires in 1 day");
         assertThat(certificate(DAY - 1))
-                .containsExactly("the certificate of node n1 ends within a day");
-        assertThat(certificate(-1)).containsExactly("the certificate of node n1 has ended");
+                .containsExactly("the certificate of node n1 expires within a day");
+        assertThat(certificate(-1)).containsExactly("the certificate of node n1 has expired");
     }
 
     @Test

@@ -269,8 +269,8 @@ final class AuthenticatorTest {
         assertThat(cert.identify(connection("anna"), "").join())
                 .isEqualTo(new SessionUser(7, "anna"));
         assertThat(cert.identify(connection("anna"), "anna").join().userId()).isEqualTo(7);
-        assertRefused(cert, connection(null), "anna", "wants a client certificate");
-        assertRefused(cert, connection("anna"), "bert", "that of \"anna\" and not of \"bert\"");
+        assertRefused(cert, connection(null), "anna", "requires a client certificate");
+        assertRefused(cert, connection("anna"), "bert", "belongs to \"anna\", not to \"bert\"");
         assertRefused(cert, connection("zoe"), "", "role \"zoe\" does not exist");
     }
 

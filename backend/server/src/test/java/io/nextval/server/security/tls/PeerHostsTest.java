@@ -51,7 +51,7 @@ final class PeerHostsTest {
     void nameTheStatementThatLetsANodeIn() throws TlsException {
         assertThat(hosts.refusal(certificate("n4", "DNS:localhost,DNS:*.example,DNS:db4")))
                 .endsWith(
-                        "the nodes are at [db1]. For a node that is to join from there:"
+                        "the nodes are at [db1]. To let a node join from that host, run"
                                 + " ALTER CLUSTER ADD HOST 'db4'");
         assertThat(hosts.refusal(certificate("n5", "DNS:localhost"))).endsWith(" 'localhost'");
     }

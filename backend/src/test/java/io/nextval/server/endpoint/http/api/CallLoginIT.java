@@ -75,7 +75,7 @@ final class CallLoginIT {
             assertThat(curl(node, "https", "POST", "/s/next", "-u", "boss:wrong")).endsWith("401");
             assertThat(curl(node, "https", "POST", "/s/next")).endsWith("401");
             assertThat(curl(node, "http", "POST", "/s/next", "-u", "boss:sesame"))
-                    .contains("without TLS there is only health here")
+                    .contains("only health checks are served without TLS")
                     .endsWith("403");
         }
     }
@@ -88,7 +88,7 @@ final class CallLoginIT {
             assertThat(curl(node, "https", "PUT", "/s", known)).endsWith("201");
             assertThat(curl(node, "https", "POST", "/s/next", known)).isEqualTo("1\n200");
             assertThat(curl(node, "https", "POST", "/s/next"))
-                    .contains("wants a client certificate")
+                    .contains("requires a client certificate")
                     .endsWith("403");
             assertThat(curl(node, "http", "POST", "/s/next")).endsWith("403");
         }

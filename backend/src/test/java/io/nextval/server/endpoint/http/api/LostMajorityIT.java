@@ -63,7 +63,7 @@ final class LostMajorityIT {
                     continue; // before the majority was lost
                 }
                 assertThat(answer.statusCode()).as(answer.body()).isIn(503, 504);
-                tooMany += answer.body().contains("too many calls") ? 1 : 0;
+                tooMany += answer.body().contains("too many API requests") ? 1 : 0;
                 if (answer.statusCode() == 504) {
                     assertThat(answer.body()).contains("outcome unknown", "Idempotency-Key");
                     unknown++;

@@ -105,7 +105,7 @@ final class SequenceApiIT {
         call("PUT", "/v1/sequences/few?maxvalue=3&type=smallint&cycle=false");
         assertThat(call("PUT", "/v1/sequences/few?maxvalue=3").statusCode()).isEqualTo(200);
         assertThat(call("PUT", "/v1/sequences/few?maxvalue=4").body())
-                .contains("there already, with maxvalue 3");
+                .contains("already exists with maxvalue 3");
         assertThat(call("POST", "/v1/sequences/few/next").body()).isEqualTo("1\n");
         assertThat(call("POST", "/v1/sequences/few/next?count=3").statusCode()).isEqualTo(409);
         assertThat(call("POST", "/v1/sequences/few/next?count=2").body()).isEqualTo("2\n3\n");
@@ -281,10 +281,11 @@ final class SequenceApiIT {
                 List<String> known = new ArrayList<>(description.parameters(path, method));
                 known.add("numbers"); // described once for all methods of the path
                 assertThat(call(method, asked + "?nonsense=1").body())
-                        .contains("; there are " + String.join(", ", known) + "\"");
+                        .contains("; valid parameters: " + String.join(", ", known) + "\"");
             }
         }
-        assertThat(boss.call("GET", "/v1/nonsense").body()).contains("/openapi.yaml has all");
+        assertThat(boss.call("GET", "/v1/nonsense").body())
+                .contains("/openapi.yaml lists all paths");
     }
 
     @ParameterizedTest

@@ -58,7 +58,7 @@ final class ApiErrors {
                     case NEVER -> status(parts.sqlState());
                 };
         if (status == 500) {
-            LOG.warn("a call over HTTP failed", error);
+            LOG.warn("an HTTP API request failed", error);
         }
         return ProblemDetails.of(
                 status,
@@ -97,11 +97,11 @@ final class ApiErrors {
     /** What to do if nobody knows what came of it. */
     private static String advice(AuthorizedRequest request) {
         if (!request.method().equals("POST")) {
-            return "ask again, that is safe";
+            return "retry the request; it is idempotent";
         }
         return IdempotencyKey.isIn(request)
-                ? "ask again with this key: it gets the same number"
-                : "ask again, and a number may be lost; with an Idempotency-Key header, none is";
+                ? "retry with the same idempotency key to get the same number"
+                : "a retry may skip a number; send an Idempotency-Key header to" + " prevent that";
     }
 
     private static int status(String sqlState) {

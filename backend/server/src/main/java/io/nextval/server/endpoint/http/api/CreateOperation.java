@@ -56,7 +56,7 @@ final class CreateOperation {
         String other = difference(options, there);
         if (other != null) {
             throw new SQLException(
-                    there.name() + " is there already, with " + other, SqlState.DUPLICATE_TABLE);
+                    there.name() + " already exists with " + other, SqlState.DUPLICATE_TABLE);
         }
         return answer(200, there, json);
     }
@@ -82,7 +82,7 @@ final class CreateOperation {
         DataType type = text == null ? null : DataType.ofSqlName(text);
         if (text != null && type == null) {
             throw Parameters.invalid(
-                    "type is smallint, integer or bigint, and not \"" + text + '"');
+                    "type must be smallint, integer or bigint, not \"" + text + '"');
         }
         return type;
     }

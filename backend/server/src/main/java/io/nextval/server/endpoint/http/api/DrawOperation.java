@@ -30,9 +30,11 @@ final class DrawOperation {
         Long count = parameters.number(COUNT);
         if (key != null && count != null) {
             throw Parameters.invalid(
-                    "a key has one number: leave out count, or ask with more keys");
+                    "count cannot be combined with an idempotency key; omit count, or"
+                            + " send one request per key");
         } else if (count != null && (count < 1 || count > ServerLimits.HTTP_COUNT.value())) {
-            throw Parameters.invalid("count is 1 to " + ServerLimits.HTTP_COUNT.value());
+            throw Parameters.invalid(
+                    "count must be between 1 and " + ServerLimits.HTTP_COUNT.value());
         }
         Json body = parameters.json();
         Json json = AcceptHeader.json(request.header("accept")) ? body : null;

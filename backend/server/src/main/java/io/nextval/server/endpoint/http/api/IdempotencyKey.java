@@ -33,7 +33,7 @@ final class IdempotencyKey {
         if (headers.isEmpty()) {
             return parameter;
         } else if (headers.size() > 1) {
-            throw Parameters.invalid("the " + HEADER + " header is there more than once; send one");
+            throw Parameters.invalid("the " + HEADER + " header occurs more than once; send one");
         }
         String header = fromHeader(headers.get(0));
         if (parameter != null && !parameter.equals(header)) {

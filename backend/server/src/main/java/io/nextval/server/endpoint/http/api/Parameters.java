@@ -35,10 +35,10 @@ final class Parameters {
                                 + name
                                 + "\""
                                 + NearestName.hint(name, known)
-                                + "; there are "
+                                + "; valid parameters: "
                                 + String.join(", ", known));
             } else if (each.getValue().size() > 1) {
-                throw invalid(name + " is there more than once");
+                throw invalid(name + " occurs more than once");
             }
         }
     }
@@ -55,7 +55,7 @@ final class Parameters {
         try {
             return text == null ? null : Long.valueOf(text);
         } catch (NumberFormatException e) {
-            throw invalid(name + " is a whole number of at most 64 bits, and not \"" + text + '"');
+            throw invalid(name + " must be a 64-bit integer, not \"" + text + '"');
         }
     }
 
@@ -65,7 +65,7 @@ final class Parameters {
         if (text == null || text.equals("true") || text.equals("false")) {
             return text == null ? null : Boolean.valueOf(text);
         }
-        throw invalid(name + " is true or false, and not \"" + text + '"');
+        throw invalid(name + " must be true or false, not \"" + text + '"');
     }
 
     static SQLDataException invalid(String why) {
@@ -76,7 +76,7 @@ final class Parameters {
     Json json() throws SQLException {
         String numbers = text(NUMBERS);
         if (numbers != null && !numbers.equals("string") && !numbers.equals("number")) {
-            throw invalid("numbers is string or number, and not \"" + numbers + '"');
+            throw invalid("numbers must be string or number, not \"" + numbers + '"');
         }
         return "string".equals(numbers) ? Json.NUMBERS_AS_STRINGS : Json.DEFAULT;
     }

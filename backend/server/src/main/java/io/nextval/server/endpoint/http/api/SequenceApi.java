@@ -73,22 +73,22 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
     public CompletableFuture<HttpReply> handle(AuthorizedRequest request) {
         Map<String, Work> works = works(request);
         if (works.isEmpty()) {
-            return ProblemDetails.of(404, "there is no such call", "", "/openapi.yaml has all")
+            return ProblemDetails.of(404, "unknown API path", "", "/openapi.yaml lists all paths")
                     .now();
         }
         Work work = works.get(request.method().equals("HEAD") ? "GET" : request.method());
         if (work == null) {
             String allowed = String.join(", ", works.keySet());
-            return ProblemDetails.of(405, "this takes " + allowed, "", "")
+            return ProblemDetails.of(405, "this path accepts only " + allowed, "", "")
                     .with("Allow", allowed)
                     .now();
         }
         if (!calls.tryAcquire()) {
             return ProblemDetails.of(
                             503,
-                            "too many calls are under way at this node",
+                            "too many API requests are in progress on this node",
                             SqlState.INSUFFICIENT_RESOURCES,
-                            "try again soon, or ask another node")
+                            "try again soon, or use another node")
                     .now();
         }
         return gateway.run(WAIT_MILLIS, () -> done(request, work))

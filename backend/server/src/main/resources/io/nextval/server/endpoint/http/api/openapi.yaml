@@ -3,12 +3,12 @@ info:
   title: Nextval
   version: "1"
   description: |
-    Numbers that are unique and in order, for scripts and machines that speak nothing but HTTP.
+    Unique, ordered sequence numbers for clients that have no database driver.
 
     `{sequence}` is a name as it is written in SQL, such as `builds`, `shop.builds` or `"Builds"`,
     percent-encoded. Parameters go in the query string or in a form body, percent-encoded, as
     `curl --data-urlencode "key=$COMMIT"` sends them.
-    Whoever has to log in at the client port has to here too, with the same user and password.
+    If the client port requires a login, so does this API, with the same user name and password.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -31,8 +31,8 @@ paths:
         - name: key
           in: query
           description: >
-            What the number is for, such as a commit. The same key gets the same number, so a retry
-            is safe; for 30 days, unless KEEP KEYS of the sequence says another time.
+            An idempotency key, such as a commit hash. The same key returns the same number, so a
+            retry is safe. Keys expire after 30 days, unless the sequence sets KEEP KEYS.
           schema: { type: string, minLength: 1 }
         - name: Idempotency-Key
           in: header
@@ -42,7 +42,7 @@ paths:
           schema: { type: string, minLength: 1, pattern: "^[ -~]+$" }
         - name: count
           in: query
-          description: How many; all or none. Not together with a key.
+          description: How many numbers to draw, all or none. Cannot be combined with a key.
           schema: { type: integer, minimum: 1, maximum: 10000 }
       requestBody:
         content:
@@ -56,7 +56,7 @@ paths:
                 count: { type: integer, minimum: 1, maximum: 10000 }
       responses:
         "200":
-          description: The number, or a line for each. As JSON if the Accept header prefers it.
+          description: One number per line, or JSON if the Accept header prefers it.
           headers:
             Nextval-Warning:
               description: >
@@ -78,7 +78,7 @@ paths:
                         type: string
                         description: Present if the key's number is void.
                   - type: object
-                    description: If there is a count.
+                    description: Returned if the request has a count.
                     required: [values]
                     additionalProperties: false
                     properties:
@@ -90,7 +90,7 @@ paths:
         "403": { $ref: "#/components/responses/forbidden" }
         "404": { $ref: "#/components/responses/missing" }
         "409":
-          description: The sequence has not so many numbers left. None was drawn.
+          description: The sequence has too few numbers left. None was drawn.
           content: &problem
             application/problem+json:
               schema: { $ref: "#/components/schemas/problem" }
@@ -103,7 +103,7 @@ paths:
       - $ref: "#/components/parameters/numbers"
     get:
       operationId: look
-      summary: Tells how a sequence is, and which number was the last.
+      summary: Returns a sequence's options and last value.
       responses:
         "200":
           description: The sequence.
@@ -118,7 +118,7 @@ paths:
         "504": { $ref: "#/components/responses/unknown" }
     put:
       operationId: create
-      summary: Creates a sequence, if it is not there.
+      summary: Creates a sequence if it does not exist.
       description: The options are those of CREATE SEQUENCE. A retry is safe.
       parameters:
         - name: type
@@ -144,17 +144,17 @@ paths:
           schema: { type: integer, format: int64, minimum: 1, default: 1 }
       responses:
         "200":
-          description: It was there already, with these options.
+          description: The sequence already exists with these options.
           content: *sequence
         "201":
-          description: It is there now.
+          description: The sequence was created.
           content: *sequence
         "400": { $ref: "#/components/responses/bad" }
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
         "404": { $ref: "#/components/responses/missing" }
         "409":
-          description: It is there with other options.
+          description: The sequence already exists with different options.
           content: *problem
         "503": { $ref: "#/components/responses/busy" }
         "504": { $ref: "#/components/responses/unknown" }
@@ -168,7 +168,7 @@ paths:
       parameters:
         - name: after
           in: query
-          description: The name of a sequence; the list begins behind it.
+          description: The name of a sequence; the list starts after it.
           schema: { type: string }
       responses:
         "200":
@@ -187,10 +187,10 @@ paths:
                   next:
                     type: string
                     format: uri-reference
-                    description: Where the list goes on; missing at its end.
+                    description: The URL of the next page; absent on the last page.
                   warning:
                     type: string
-                    description: While no majority answers, that the numbers may be old.
+                    description: Present if the values may be stale because there is no quorum.
         "400": { $ref: "#/components/responses/bad" }
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
@@ -233,7 +233,7 @@ components:
           description: Schema and name as they are written in SQL.
         last_value:
           allOf: [{ $ref: "#/components/schemas/number" }]
-          description: Missing if nothing was drawn, or for users who may not know.
+          description: Absent if no number has been drawn, or if the user may not read it.
         type: { enum: [smallint, integer, bigint] }
         start: { $ref: "#/components/schemas/number" }
         increment: { $ref: "#/components/schemas/number" }
@@ -253,32 +253,32 @@ components:
         sqlstate: { type: string, pattern: "^[0-9A-Z]{5}$" }
         hint:
           type: string
-          description: What to do.
+          description: A suggested action.
   responses:
     bad:
-      description: Something is wrong with the name or the parameters.
+      description: The name or a parameter is invalid.
       content: *problem
     login:
-      description: Wrong user or password, or none.
+      description: The credentials are missing or wrong.
       headers:
         WWW-Authenticate:
           schema: { type: string }
       content: *problem
     forbidden:
-      description: Not for this user, or not from here.
+      description: The user lacks a privilege, or the request's origin or transport is not allowed.
       content: *problem
     missing:
-      description: There is no such sequence or schema.
+      description: The sequence or schema does not exist.
       content: *problem
     busy:
-      description: Nothing was done; try again.
+      description: The request was not executed. A retry is safe.
       headers:
         Retry-After:
-          description: Seconds.
+          description: Seconds to wait before a retry.
           required: true
           schema: { type: integer }
       content: *problem
     unknown:
       description: >
-        Nobody answered in time, and it may have been done. The hint tells how to go on.
+        The request timed out and may have been executed. The hint says how to retry safely.
       content: *problem
