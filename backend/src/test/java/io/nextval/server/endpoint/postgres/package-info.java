@@ -1,2 +1,2 @@
-/** PostgreSQL's protocol, as PostgreSQL's clients speak it. */
+/** Tests of the PostgreSQL port, through PostgreSQL clients. */
 package io.nextval.server.endpoint.postgres;

@@ -1,4 +1,4 @@
-/** What the nodes do right now, gathered on one of them. */
+/** Tests of the status that one node collects from all nodes. */
 @NullMarked
 package io.nextval.server.monitoring.clusterstatus;
 

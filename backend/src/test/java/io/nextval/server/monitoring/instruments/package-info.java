@@ -1,4 +1,4 @@
-/** What a node shows of itself. */
+/** Tests of what a node records. */
 @NullMarked
 package io.nextval.server.monitoring.instruments;
 

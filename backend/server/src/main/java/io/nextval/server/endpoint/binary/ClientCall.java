@@ -21,17 +21,17 @@ import io.nextval.wire.SetValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request of a client, from the frame that was read to the reply that is written, and the way
- * back for whoever answers it. Made on the connection's event loop, answered once, on any thread.
+ * One request on the client port, from the decoded frame to the written reply. Created on the
+ * connection's event loop and answered once, from any thread.
  *
- * <p>Reading the clock costs as much as a good part of a call, so it is read once for all that came
- * or left together, and for all calls in one entry of the log.
+ * <p>Reading the clock is a significant part of a call's cost, so calls that are read together,
+ * written together or batched in one log entry share a timestamp.
  */
 final class ClientCall implements Replies {
     private static final byte[] NONE = {};
     private static final String INSUFFICIENT_RESOURCES = "53";
 
-    /** A statement's text takes about so many times its bytes once it is parsed. */
+    /** A parsed statement takes about this many times the size of its text. */
     private static final int PARSED_FACTOR = 32;
 
     private static final int STATEMENT_BYTES = 512;
@@ -40,7 +40,7 @@ final class ClientCall implements Replies {
     private final Frame request;
     private final CallKind kind;
     private final long readNanos;
-    private final int held;
+    private final int largeFrameBytes;
     private int statementBytes;
     private @Nullable EntryTimes entry;
     private CallOutcome outcome = CallOutcome.OK;
@@ -48,15 +48,15 @@ final class ClientCall implements Replies {
     private byte[] reply = NONE;
 
     /**
-     * @param readNanos {@link System#nanoTime} when it had arrived
-     * @param held bytes of {@link LargeFrames} that are given back with the reply
+     * @param readNanos {@link System#nanoTime} at which the request was read
+     * @param largeFrameBytes bytes of {@link LargeFrames} to release with the reply
      */
-    ClientCall(Outbox outbox, Frame request, long readNanos, int held) {
+    ClientCall(Outbox outbox, Frame request, long readNanos, int largeFrameBytes) {
         this.outbox = outbox;
         this.request = request;
         this.kind = kind(request);
         this.readNanos = readNanos;
-        this.held = held;
+        this.largeFrameBytes = largeFrameBytes;
     }
 
     @Override
@@ -68,7 +68,7 @@ final class ClientCall implements Replies {
     public void reply(int requestId, Frame frame) {
         outcome = outcome(frame);
         EntryTimes times = entry;
-        // Numbers are there with their entry; other calls may have waited for more.
+        // Numbers are ready when their entry is applied; other calls may have waited longer.
         answeredNanos =
                 times != null
                                 && outcome == CallOutcome.OK
@@ -84,8 +84,8 @@ final class ClientCall implements Replies {
     }
 
     /**
-     * Takes memory for a statement until it is answered; false if there is none left. Other
-     * requests are small, and limited by their number.
+     * Reserves memory for a statement until its reply; returns false if the pool is exhausted.
+     * Other requests are small and limited by count.
      */
     boolean takeMemory(MemoryPool statements, int frameBytes) {
         if (kind != CallKind.SQL) {
@@ -100,11 +100,11 @@ final class ClientCall implements Replies {
         return statementBytes;
     }
 
-    int held() {
-        return held;
+    int largeFrameBytes() {
+        return largeFrameBytes;
     }
 
-    /** The outbox sets the reply before it hands the call to the event loop, which reads it. */
+    /** Called by the outbox before it passes the call to the event loop, which reads the reply. */
     void setReply(byte[] encoded) {
         reply = encoded;
     }
@@ -113,11 +113,11 @@ final class ClientCall implements Replies {
         return reply;
     }
 
-    /** The reply is written, or the client is gone. */
+    /** Records the call's metrics, once the reply is written or the client has disconnected. */
     void end(Meters meters, long nowNanos) {
-        long took = nowNanos - readNanos;
-        meters.answered(kind, outcome, took);
-        if (meters.slowCalls().isSlow(took)) {
+        long elapsedNanos = nowNanos - readNanos;
+        meters.answered(kind, outcome, elapsedNanos);
+        if (meters.slowCalls().isSlow(elapsedNanos)) {
             SlowCall slow =
                     new SlowCall(
                             request,

@@ -171,7 +171,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
                 || frame.type() >= FrameType.WELCOME) {
             goodbye(SqlState.PROTOCOL_VIOLATION, "unexpected frame of type " + frame.type());
             return false;
-        } else if (!VersionAdapter.knows(version, frame)) {
+        } else if (!VersionAdapter.supports(version, frame)) {
             goodbye(
                     SqlState.PROTOCOL_VIOLATION,
                     "protocol version " + version + " has no frame of type " + frame.type());

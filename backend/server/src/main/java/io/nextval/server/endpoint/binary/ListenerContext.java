@@ -9,10 +9,11 @@ import io.nextval.server.monitoring.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 
 /**
- * What all connections of a node share.
+ * The state that all connections of the client port share. Thread-safe.
  *
- * @param statements memory for the statements that wait for their answers
- * @param tls true if a connection may have TLS, so that nothing is said before its first bytes
+ * @param statements the memory pool for statements in progress
+ * @param tls true if a connection may use TLS, in which case the server must not write before the
+ *     client's first bytes
  */
 record ListenerContext(
         Authenticator authenticator,

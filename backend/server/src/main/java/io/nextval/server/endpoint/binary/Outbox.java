@@ -73,8 +73,8 @@ final class Outbox {
         if (call.statementBytes() != 0) {
             statements.give(call.statementBytes());
         }
-        if (call.held() != 0) {
-            large.give(call.held());
+        if (call.largeFrameBytes() != 0) {
+            large.give(call.largeFrameBytes());
         }
     }
 
@@ -90,7 +90,7 @@ final class Outbox {
     }
 
     private byte[] encode(int requestId, Frame frame) {
-        Frame sent = VersionAdapter.readable(client.version(), frame);
+        Frame sent = VersionAdapter.downgrade(client.version(), frame);
         try {
             return FrameCodec.encode(requestId, sent);
         } catch (WireException e) {

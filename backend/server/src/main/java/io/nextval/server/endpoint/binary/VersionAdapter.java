@@ -17,12 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What changes on a connection of an older protocol version. Version 1 has fewer frames and fewer
- * kinds of values, so that the newer values go to it as their texts. Versions 1 and 2 have no
- * blocks, so that their values go out as grants. Versions 1 to 4 have no time zone. Stateless.
+ * Adapts frames to older protocol versions. Version 1 has fewer frames and value types, and gets
+ * the newer types as strings. Versions 1 and 2 have no blocks, and get their values as grants.
+ * Versions 1 to 4 have no time zone. Stateless.
  */
 final class VersionAdapter {
-    /** The first version with programs, SetValue and all kinds of values. */
+    /** The first version with compiled plans, SetValue and all value types. */
     private static final int PROGRAMS = 2;
 
     /** The first version with logins and blocks. */
@@ -33,8 +33,8 @@ final class VersionAdapter {
 
     private VersionAdapter() {}
 
-    /** True if the version has this frame from a client. */
-    static boolean knows(int version, Frame request) {
+    /** Returns true if a client of this version may send the frame. */
+    static boolean supports(int version, Frame request) {
         if (request instanceof Execute execute && execute.hasTimeZone()) {
             return version >= Execute.TIME_ZONE_VERSION;
         }
@@ -44,8 +44,8 @@ final class VersionAdapter {
         return request.type() <= (version >= PROGRAMS ? FrameType.COMPILE : FrameType.PING);
     }
 
-    /** The frame as a client of the version can read it. */
-    static Frame readable(int version, Frame reply) {
+    /** Converts a reply to a form that a client of this version can decode. */
+    static Frame downgrade(int version, Frame reply) {
         if (version < LOGIN && reply instanceof Reserved block) {
             return new Granted(
                     block.sequenceId(), block.first(), block.count(), block.increment(), null);

@@ -1,16 +1,15 @@
 /**
- * The client port. {@code ClientListener} opens it and gives each connection its handlers: bytes
- * become frames, a {@code Handshake} lets the client in, then {@code ClientConnection} hands each
- * request to the {@code RequestHandler} with the {@code Replies} to answer by. It never parses SQL.
+ * The client port, which serves Nextval's binary protocol. {@code ClientListener} binds it and
+ * builds each connection's pipeline: {@code FrameDecoder} turns bytes into frames, {@code
+ * Handshake} logs the client in, and {@code ClientConnection} passes each request to the {@code
+ * RequestHandler}, with the {@code Replies} to answer through. This package never parses SQL.
  *
- * <p>All of it runs on a few event loops that serve every client, so nothing here may block, not
- * even for a moment. An answer may come from any thread and in any order: the {@code Outbox} takes
- * it to the event loop.
+ * <p>A few event loops serve all clients, so nothing here may block, even briefly. Replies may come
+ * from any thread and in any order; the {@code Outbox} moves them to the event loop.
  *
- * <p>Whoever reaches the port can send anything. So a length is checked before there is memory for
- * it, a handshake has a deadline, and connections, large requests, and replies that nobody reads
- * are counted: {@code ServerLimits} says how many there may be. A new frame that makes the server
- * keep something needs a limit there too.
+ * <p>All input is untrusted. A length is checked before memory is allocated, and the handshake has
+ * a deadline. {@code endpoint.listener} limits connections, large requests and unread replies. A
+ * new frame that makes the server retain something needs a limit in {@code ServerLimits}.
  */
 @NullMarked
 package io.nextval.server.endpoint.binary;

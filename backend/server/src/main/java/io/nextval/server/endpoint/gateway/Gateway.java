@@ -27,8 +27,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Opens connections to this node's own cluster for visitors, and has threads for what blocks. One
- * for each node; any thread.
+ * Opens connections to this node's own cluster on behalf of {@link GatewayUser}s, and runs blocking
+ * work on a thread pool. One per node; thread-safe.
  */
 public final class Gateway implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2_000;
@@ -49,9 +49,9 @@ public final class Gateway implements AutoCloseable {
     private final DrawCombiner drawCombiner = new DrawCombiner(threads);
 
     /**
-     * Makes it; nothing is connected yet.
+     * Creates the gateway without connecting.
      *
-     * @param clientPort where this node listens for clients, with the real port
+     * @param clientPort the bound address of this node's client port
      */
     public Gateway(HostPort clientPort, ServerTls tls) {
         this.own = new Endpoint(reachable(clientPort), clientPort.port());
@@ -60,14 +60,14 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Draws a number for a session, which is not kept waiting and has no thread for itself. The
-     * caller looks whether the session may draw, and tells it the number for currval.
+     * Draws a number asynchronously, without a thread per session. The caller checks that the
+     * session may draw, and records the number for currval.
      */
     public void draw(PendingDraw draw) {
         drawCombiner.add(draw);
     }
 
-    /** A node that listens everywhere is reached by itself at loopback. */
+    /** A node bound to the wildcard address connects to itself over loopback. */
     private static String reachable(HostPort address) {
         InetSocketAddress bound = address.toSocketAddress();
         return !bound.isUnresolved() && bound.getAddress().isAnyLocalAddress()
@@ -76,12 +76,12 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Opens a connection; blocks until a node has let the visitor in. It is light: all of a visitor
-     * share their sockets.
+     * Opens a connection, blocking until a node has accepted the login. This is cheap, because all
+     * connections of a user share their sockets.
      *
-     * @param application what the visitor calls his program; may be empty
-     * @param statementMillis how long a statement is tried, on any node, before it fails
-     * @throws SQLException as the driver's
+     * @param application the client's application name; may be empty
+     * @param statementMillis how long a statement is retried, on any node, before it fails
+     * @throws SQLException as the driver does
      */
     public NextvalConnection open(GatewayUser gatewayUser, String application, long statementMillis)
             throws SQLException {
@@ -152,7 +152,7 @@ public final class Gateway implements AutoCloseable {
                         + " try again soon");
     }
 
-    /** What still runs is interrupted, which ends no call: connections are to be closed before. */
+    /** Interrupts running work. That does not abort a statement, so close the connections first. */
     @Override
     public void close() {
         threads.shutdownNow();

@@ -8,30 +8,33 @@ import io.nextval.wire.Retry;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One session that waits for one number of a sequence. Any thread; it is answered once. */
+/**
+ * A session's pending request for one number, queued in the {@link DrawCombiner}. Thread-safe;
+ * completes exactly once.
+ */
 public final class PendingDraw {
     private final SequenceHandle sequence;
-    private final Taker taker;
+    private final Callback callback;
     private final long endNanos;
     private final AtomicBoolean over = new AtomicBoolean();
 
-    /** Is told, from any thread and without blocking it. */
-    public interface Taker {
-        /** The number. */
+    /** Receives the result on any thread, and must not block. */
+    public interface Callback {
+        /** Receives the number. */
         void take(long value);
 
-        /** There is none, or nobody knows. */
+        /** Reports that the draw failed or that its outcome is unknown. */
         void fail(ClientException failure);
     }
 
     /**
-     * Not asked for yet.
+     * Creates a request for {@link Gateway#draw}.
      *
-     * @param millis how long it is tried
+     * @param millis how long to retry
      */
-    public PendingDraw(SequenceHandle sequence, long millis, Taker taker) {
+    public PendingDraw(SequenceHandle sequence, long millis, Callback callback) {
         this.sequence = sequence;
-        this.taker = taker;
+        this.callback = callback;
         this.endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
@@ -49,17 +52,17 @@ public final class PendingDraw {
 
     void complete(long value) {
         if (over.compareAndSet(false, true)) {
-            taker.take(value);
+            callback.take(value);
         }
     }
 
     void fail(ClientException failure) {
         if (over.compareAndSet(false, true)) {
-            taker.fail(failure);
+            callback.fail(failure);
         }
     }
 
-    /** Waits no longer; a number that was on its way is lost. */
+    /** Stops waiting. A number that is already in flight is lost. */
     public void cancel() {
         fail(
                 new ClientException(

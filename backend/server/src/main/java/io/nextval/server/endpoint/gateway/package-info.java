@@ -1,17 +1,16 @@
 /**
- * This node as a client of its own cluster, for those who come by another door than the client
- * port, such as PostgreSQL's protocol or HTTP.
+ * Makes this node a client of its own cluster, on behalf of the users of the PostgreSQL and HTTP
+ * ports.
  *
- * <p>A door finds out who somebody is, by {@link io.nextval.server.security.auth.Authenticator},
- * and makes a {@link io.nextval.server.endpoint.gateway.GatewayUser} of it. {@link
- * io.nextval.server.endpoint.gateway.Gateway} opens connections for him: those of the driver, with
- * its tickets, its retry on other nodes and its session. All of a visitor's connections share one
- * client, so that their calls are combined.
+ * <p>A port authenticates its client with the {@code Authenticator} and creates a {@link
+ * GatewayUser}. {@link Gateway} opens the JDBC driver's connections for that user, with the
+ * driver's request ids, failover and session state. All connections of a user share one client, so
+ * that their calls are batched.
  *
- * <p>These connections block, so they are used inside {@link
- * io.nextval.server.endpoint.gateway.Gateway#run} and never on an event loop. What a visitor may do
- * is decided where the calls arrive: a door that makes a visitor of somebody who has not logged in
- * opens everything to him.
+ * <p>These connections block: use them inside {@link Gateway#run}, never on an event loop.
+ * Privileges are checked by the node that receives a call, using the forwarded identity. A port
+ * must therefore never create a {@code GatewayUser} for a client that has not passed the required
+ * login, which could give that client every privilege.
  */
 @NullMarked
 package io.nextval.server.endpoint.gateway;

@@ -65,7 +65,7 @@ final class ApiDispatcher {
                                     + " percent sign as %25, or use curl --data-urlencode 'key=any text'")
                     .now();
         }
-        return authorizer.enterToCall(
+        return authorizer.authorizeApi(
                 channel,
                 request,
                 client ->

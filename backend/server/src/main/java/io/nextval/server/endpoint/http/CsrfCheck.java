@@ -7,28 +7,30 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells the requests that a browser sends for somebody else's page, which may have a form or a
- * script that sends to here, with the user's password or certificate. It sets these headers by
- * itself, and no page can change them. Programs have none of them. Stateless.
+ * Detects cross-site request forgery. A foreign page can make a browser send a request to this port
+ * with the user's password or certificate. The browser then sets {@code Origin} and {@code
+ * Sec-Fetch-Site}, which a page cannot change; other clients send neither header. Stateless.
  */
 final class CsrfCheck {
-    /** The port's own page, and what a person did beside all pages. */
+    /** The {@code Sec-Fetch-Site} values of the port's own page and of direct user navigation. */
     private static final Set<String> OWN = Set.of("same-origin", "none");
 
     private CsrfCheck() {}
 
     /**
-     * True if this request comes from another page than the port's own.
+     * Returns true if the request comes from a foreign page.
      *
-     * @param tls whether it came over TLS
-     * @param login whether a password or a certificate is wanted; else a page could have the port's
-     *     origin by a name that it lets point here
+     * @param tls whether the request arrived over TLS
+     * @param login whether a password or certificate is required; if not, a foreign page could
+     *     obtain the port's origin by DNS rebinding
      */
-    static boolean sent(HttpHeaders headers, boolean tls, boolean login) {
+    static boolean isCrossSite(HttpHeaders headers, boolean tls, boolean login) {
         String host = headers.get(HttpHeaderNames.HOST, "");
         List<String> origins = headers.getAll(HttpHeaderNames.ORIGIN);
         List<String> sites = headers.getAll("sec-fetch-site");
-        if (!login && !(origins.isEmpty() && sites.isEmpty()) && !HostHeader.names(host)) {
+        if (!login
+                && !(origins.isEmpty() && sites.isEmpty())
+                && !HostHeader.isAddressOrLocalhost(host)) {
             return true;
         }
         String own = (tls ? "https://" : "http://") + host;

@@ -26,20 +26,18 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Says who may see what the HTTP port shows beyond health, and who may call. On the port's event
+ * Authenticates and authorizes all HTTP requests except health checks. Called on the port's event
  * loop.
  *
- * <p>Bound to loopback it shows all to every request on the machine that sends no password. A page
- * of somebody else in a browser there may send requests too, and could read the answers if it had
- * the port's origin: by a name of its own that it lets point here. So the request must call this
- * port by an address or as localhost. Bound beyond loopback, the port wants what the client port
- * wants, over TLS.
+ * <p>On loopback, a request without a password may see every page. A foreign page in a local
+ * browser could read the replies by DNS rebinding, so the Host header must be an IP address or
+ * localhost. On any other address, the port requires the same login as the client port, over TLS.
  *
- * <p>Calls may change something, so they want what the client port wants on loopback too. And that
- * page need not read an answer to do harm: none but the port's own may send them.
+ * <p>API requests can change state, so they require that login on loopback too. A foreign page can
+ * do harm without reading the reply, so cross-site requests that change state are rejected.
  */
 final class HttpAuthorizer implements AutoCloseable {
-    /** The page's script sends it: its user gets no box to log in over a page that he reads. */
+    /** Sent by the page's script, so that a 401 does not open the browser's login dialog. */
     private static final String FROM_SCRIPT = "x-requested-with";
 
     private static final AttributeKey<Boolean> AUDITED =
@@ -52,7 +50,7 @@ final class HttpAuthorizer implements AutoCloseable {
     private final RefusedLogins refused = new RefusedLogins();
 
     /**
-     * @param loopback whether only this machine reaches the port
+     * @param loopback whether the port is bound to a loopback address
      */
     HttpAuthorizer(boolean loopback, SecurityConfig security, Authenticator authenticator) {
         this.loopback = loopback;
@@ -61,18 +59,18 @@ final class HttpAuthorizer implements AutoCloseable {
         this.passwords = new PasswordLogins(authenticator);
     }
 
-    /** The answer of {@code inside} for who asks, or why he does not get it. */
-    CompletableFuture<HttpReply> enter(
+    /** Runs {@code handler} if the client may see pages; otherwise returns the rejection. */
+    CompletableFuture<HttpReply> authorizePage(
             Channel channel,
             HttpRequest request,
-            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+            Function<SessionUser, CompletableFuture<HttpReply>> handler) {
         HttpReply refusal = refusal(channel, request);
         if (refusal != null) {
             return refusal.now();
         }
         boolean open = loopback || authenticator.auth() == Auth.TRUST;
         if (!request.headers().contains(HttpHeaderNames.AUTHORIZATION)) {
-            return open ? inside.apply(SessionUser.nobody("")) : logIn(channel, request, inside);
+            return open ? handler.apply(SessionUser.nobody("")) : logIn(channel, request, handler);
         }
         // A password that is sent is checked, also where none is required. A right one does not
         // replace a client certificate.
@@ -80,14 +78,14 @@ final class HttpAuthorizer implements AutoCloseable {
         return byPassword(
                 ClientAddresses.connection(channel),
                 request.headers(),
-                certificate ? user -> logIn(channel, request, inside) : inside);
+                certificate ? user -> logIn(channel, request, handler) : handler);
     }
 
-    /** The same for a call. */
-    CompletableFuture<HttpReply> enterToCall(
+    /** Runs {@code handler} if the client may use the API; otherwise returns the rejection. */
+    CompletableFuture<HttpReply> authorizeApi(
             Channel channel,
             HttpRequest request,
-            Function<GatewayUser, CompletableFuture<HttpReply>> inside) {
+            Function<GatewayUser, CompletableFuture<HttpReply>> handler) {
         HttpReply refusal = refusal(channel, request);
         if (refusal != null) {
             return refusal.now();
@@ -97,27 +95,27 @@ final class HttpAuthorizer implements AutoCloseable {
                         && !HttpMethod.HEAD.equals(request.method());
         LoginConnection from = ClientAddresses.connection(channel);
         boolean login = authenticator.auth() != Auth.TRUST;
-        if (changes && CsrfCheck.sent(request.headers(), from.tls(), login)) {
+        if (changes && CsrfCheck.isCrossSite(request.headers(), from.tls(), login)) {
             return HttpReply.text(403, "cross-site requests are not allowed").now();
         }
         Credentials given = Credentials.read(request.headers().get(HttpHeaderNames.AUTHORIZATION));
         if (!login) {
             return authenticator
                     .identify(from, given == null ? "" : given.user())
-                    .thenCompose(user -> inside.apply(new GatewayUser(user, Password.NONE)))
+                    .thenCompose(user -> handler.apply(new GatewayUser(user, Password.NONE)))
                     .exceptionally(problem -> refusal(from, "", problem, 403));
         }
         Password password =
                 given == null || authenticator.auth() == Auth.CERT
                         ? Password.NONE
                         : Password.of(given.password());
-        return logIn(channel, request, user -> inside.apply(new GatewayUser(user, password)));
+        return logIn(channel, request, user -> handler.apply(new GatewayUser(user, password)));
     }
 
-    /** Why nobody gets in by this request, whoever it is; null if somebody may. */
+    /** Returns the rejection that applies whoever the user is, or null if there is none. */
     private @Nullable HttpReply refusal(Channel channel, HttpRequest request) {
         if (loopback) {
-            return HostHeader.names(request.headers().get(HttpHeaderNames.HOST))
+            return HostHeader.isAddressOrLocalhost(request.headers().get(HttpHeaderNames.HOST))
                     ? null
                     : HttpReply.text(
                             403,
@@ -137,11 +135,11 @@ final class HttpAuthorizer implements AutoCloseable {
     private CompletableFuture<HttpReply> logIn(
             Channel channel,
             HttpRequest request,
-            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+            Function<SessionUser, CompletableFuture<HttpReply>> handler) {
         LoginConnection from = ClientAddresses.connection(channel);
         return authenticator.auth() == Auth.CERT
-                ? byCertificate(channel, from, inside)
-                : byPassword(from, request.headers(), inside);
+                ? byCertificate(channel, from, handler)
+                : byPassword(from, request.headers(), handler);
     }
 
     private HttpReply withoutTls(HttpRequest request) {
@@ -151,7 +149,7 @@ final class HttpAuthorizer implements AutoCloseable {
                     403,
                     "only health checks are served without TLS; set tls_cert and"
                             + " tls_key, or http=127.0.0.1:7652 for local access");
-        } else if (request.uri().equals("/") && HostHeader.plausible(host)) {
+        } else if (request.uri().equals("/") && HostHeader.isWellFormed(host)) {
             return HttpReply.text(307, "TLS is required; use https://" + host + "/")
                     .with("Location", "https://" + host + "/");
         }
@@ -161,7 +159,7 @@ final class HttpAuthorizer implements AutoCloseable {
     private CompletableFuture<HttpReply> byCertificate(
             Channel channel,
             LoginConnection from,
-            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+            Function<SessionUser, CompletableFuture<HttpReply>> handler) {
         return authenticator
                 .identify(from, "")
                 .thenCompose(
@@ -169,7 +167,7 @@ final class HttpAuthorizer implements AutoCloseable {
                             if (channel.attr(AUDITED).getAndSet(true) == null) {
                                 audit(from, user.userName(), AuditLog.OK);
                             }
-                            return inside.apply(user);
+                            return handler.apply(user);
                         })
                 .exceptionally(problem -> refusal(from, "", problem, 403));
     }
@@ -177,7 +175,7 @@ final class HttpAuthorizer implements AutoCloseable {
     private CompletableFuture<HttpReply> byPassword(
             LoginConnection from,
             HttpHeaders headers,
-            Function<SessionUser, CompletableFuture<HttpReply>> inside) {
+            Function<SessionUser, CompletableFuture<HttpReply>> handler) {
         boolean script = headers.contains(FROM_SCRIPT);
         Credentials given = Credentials.read(headers.get(HttpHeaderNames.AUTHORIZATION));
         if (given == null || headers.getAll(HttpHeaderNames.AUTHORIZATION).size() > 1) {
@@ -185,14 +183,14 @@ final class HttpAuthorizer implements AutoCloseable {
         }
         SessionUser remembered = passwords.remembered(given.user(), given.password());
         if (remembered != null) {
-            return inside.apply(remembered);
+            return handler.apply(remembered);
         }
         return passwords
                 .check(from, given.user(), given.password())
                 .thenCompose(
                         user -> {
                             audit(from, user.userName(), AuditLog.OK);
-                            return inside.apply(user);
+                            return handler.apply(user);
                         })
                 .exceptionally(
                         problem -> {

@@ -159,7 +159,7 @@ public final class HttpPort implements AutoCloseable {
         if (healthCheck != null) {
             return healthCheck.handle(pageRequest(request, parameters, SessionUser.nobody("")));
         }
-        return authorizer.enter(
+        return authorizer.authorizePage(
                 channel,
                 request,
                 user -> {

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a client gets.
+ * An HTTP response. Immutable.
  *
  * @param status for example 200
- * @param contentType of the body
- * @param body nobody may change it any more
- * @param headers beyond those that every answer has
+ * @param contentType the media type of the body
+ * @param body not copied, and must not be modified
+ * @param headers in addition to those that the port sets on every response
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares answers
+@SuppressWarnings("ArrayRecordComponent") // never compared
 public record HttpReply(int status, String contentType, byte[] body, Map<String, String> headers) {
     public static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
@@ -26,20 +26,20 @@ public record HttpReply(int status, String contentType, byte[] body, Map<String,
         return ok(contentType, body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A sentence for a person; an end of line is put behind it. */
+    /** Returns a plain-text reply with a line feed appended. */
     public static HttpReply text(int status, String sentence) {
         return new HttpReply(
                 status, TEXT, (sentence + "\n").getBytes(StandardCharsets.UTF_8), Map.of());
     }
 
-    /** The same answer with one more header. */
+    /** Returns a copy with one more header. */
     public HttpReply with(String header, String value) {
         Map<String, String> more = new HashMap<>(headers);
         more.put(header, value);
         return new HttpReply(status, contentType, body, more);
     }
 
-    /** For a resource that knows its answer at once. */
+    /** Returns this reply as a completed future. */
     public CompletableFuture<HttpReply> now() {
         return CompletableFuture.completedFuture(this);
     }

@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Errors as programs get them: problem details (RFC 9457). Stateless. */
+/** Builds the API's error replies in the problem details format (RFC 9457). Stateless. */
 public final class ProblemDetails {
-    /** The type of their content. */
+
     private static final String CONTENT_TYPE = "application/problem+json";
 
-    /** Seconds after which one that is over soon may be over. */
+    /** The seconds that a client should wait after status 503. */
     private static final String RETRY_AFTER = "1";
 
     private static final int UNAVAILABLE = 503;
@@ -19,11 +19,11 @@ public final class ProblemDetails {
     private ProblemDetails() {}
 
     /**
-     * One error, for a program and for a person who reads it.
+     * Returns an error reply.
      *
      * @param detail what is wrong
      * @param sqlState the SQLSTATE, or empty
-     * @param hint what to do, or empty
+     * @param hint a suggested action, or empty
      */
     public static HttpReply of(int status, String detail, String sqlState, String hint) {
         return of(status, detail, sqlState, hint, Map.of());
@@ -57,15 +57,15 @@ public final class ProblemDetails {
         return new HttpReply(status, CONTENT_TYPE, body, headers);
     }
 
-    /** The same refusal for a program, if the port gave it as a sentence for a person. */
-    static HttpReply of(HttpReply answer) {
-        return answer.status() < 400 || answer.contentType().equals(CONTENT_TYPE)
-                ? answer
+    /** Converts a plain-text error to problem details. Returns any other reply unchanged. */
+    static HttpReply of(HttpReply reply) {
+        return reply.status() < 400 || reply.contentType().equals(CONTENT_TYPE)
+                ? reply
                 : of(
-                        answer.status(),
-                        new String(answer.body(), StandardCharsets.UTF_8).strip(),
+                        reply.status(),
+                        new String(reply.body(), StandardCharsets.UTF_8).strip(),
                         "",
                         "",
-                        answer.headers());
+                        reply.headers());
     }
 }

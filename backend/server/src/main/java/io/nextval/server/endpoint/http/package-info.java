@@ -1,13 +1,13 @@
 /**
- * The HTTP port: health for orchestrators, and for people and their tools what the node shows of
- * itself; and for programs the calls of an API, which may change something.
+ * The HTTP port: health checks for orchestrators, read-only pages for operators and their tools,
+ * and an API that can change state.
  *
- * <p>A {@code HttpResource} answers for one path and is hung in with {@link
- * io.nextval.server.endpoint.http.HttpPort#show}; those of {@code /health} are for everybody and
- * are asked by {@code HttpPort} itself. An {@code HttpApi} answers all calls, which are below
- * {@code /v1}; {@code HttpCalls} takes them apart. {@code HttpAuthorizer} says who may see and call
- * what. All connections are on one event loop, which waits for nobody: an orchestrator restarts a
- * node that does not answer here.
+ * <p>An {@link HttpHandler} serves either one page ({@link HttpPort#addPage}) or the API under
+ * {@code /v1} ({@link HttpPort#setApi}), whose requests {@code ApiDispatcher} decodes. {@code
+ * HttpAuthorizer} decides who may use each; the {@code /health} paths are open to everyone.
+ *
+ * <p>All connections share one event loop, which must never block: an orchestrator restarts a node
+ * that does not respond on this port.
  */
 @NullMarked
 package io.nextval.server.endpoint.http;

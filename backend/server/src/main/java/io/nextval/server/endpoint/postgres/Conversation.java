@@ -216,7 +216,7 @@ final class Conversation {
                 new PendingDraw(
                         sequence,
                         StartupHandshake.STATEMENT_MILLIS,
-                        new PendingDraw.Taker() {
+                        new PendingDraw.Callback() {
                             @Override
                             public void take(long value) {
                                 resume(() -> next.accept(value));

@@ -10,7 +10,7 @@ import io.nextval.server.monitoring.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
 
-/** What all connections of the port share. */
+/** The state that all connections of the PostgreSQL port share. Thread-safe. */
 record PortContext(
         Authenticator authenticator,
         Gateway gateway,

@@ -16,16 +16,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A prepared statement, named or not. Immutable.
+ * A named or unnamed prepared statement of the PostgreSQL protocol. Immutable.
  *
- * @param text null for an empty one
- * @param types of the parameters, by their numbers from 1: as the client gave them, or else
- *     inferred
- * @param tag of its CommandComplete, without a row count
- * @param columns null if it returns no rows, and for a statement of a simple query
- * @param command null unless it is PREPARE, EXECUTE or DEALLOCATE
+ * @param text null for the empty statement
+ * @param types the parameters' type OIDs, as the client gave them or else inferred
+ * @param tag the CommandComplete tag, without a row count
+ * @param columns null if the statement returns no rows or belongs to a simple query
+ * @param command null unless the statement is PREPARE, EXECUTE or DEALLOCATE
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares statements, and nobody changes them
+@SuppressWarnings("ArrayRecordComponent") // never compared or modified
 record PreparedQuery(
         @Nullable SqlText text,
         int[] types,
@@ -38,7 +37,7 @@ record PreparedQuery(
 
     private static final Set<String> TRANSACTION_ENDS = Set.of("COMMIT", "ROLLBACK", "ROLLBACK TO");
 
-    /** A statement that is not compiled: the empty one, a command, or one of a simple query. */
+    /** Returns an uncompiled statement: the empty one, a command, or part of a simple query. */
     static PreparedQuery uncompiled(
             @Nullable SqlText text, int[] types, @Nullable PreparedCommand command) {
         return new PreparedQuery(text, types, "", null, command);
@@ -47,7 +46,7 @@ record PreparedQuery(
     /**
      * Infers the types that the client left open.
      *
-     * @param compiled with arguments for the parameters that it needs to tell its columns
+     * @param compiled the plan, with values for the parameters that determine its columns
      * @throws SQLException 42P02 or 42P18 if the numbers of the parameters have a gap
      */
     static PreparedQuery of(SqlText text, int[] given, PreparedProgram compiled)
@@ -120,12 +119,12 @@ record PreparedQuery(
         return TRANSACTION_ENDS.contains(tag);
     }
 
-    /** What it counts towards the connection's limit on prepared statements. */
+    /** Returns the size that counts toward the connection's limit on prepared statements. */
     int size() {
         return 256 + (text == null ? 0 : text.sql().length());
     }
 
-    /** The heap that it takes, roughly. */
+    /** Estimates the heap usage. */
     long bytes() {
         // A parsed command has objects for each item of its list, which may be two characters.
         long bytes = (command == null ? 1L : 64L) * size() + 4L * types.length;

@@ -10,7 +10,10 @@ import io.nextval.wire.Retry;
 
 import java.sql.SQLException;
 
-/** Errors of this protocol's own, in the form of the driver's. Stateless. */
+/**
+ * Creates the errors of the PostgreSQL port as driver exceptions, and converts exceptions to the
+ * fields of an ErrorResponse. Stateless.
+ */
 final class ProtocolErrors {
     private ProtocolErrors() {}
 
@@ -19,10 +22,10 @@ final class ProtocolErrors {
     }
 
     /**
-     * Makes one.
+     * Creates an error.
      *
-     * @param hint what to do, or empty
-     * @param position 1-based character of the text, 0 for none
+     * @param hint a suggested action, or empty
+     * @param position the 1-based character position in the statement, or 0 for none
      */
     static SQLException of(String sqlState, String message, String hint, int position) {
         return Errors.of(
@@ -30,7 +33,7 @@ final class ProtocolErrors {
                         new Failure(sqlState, Retry.NEVER, message, "", hint, position)));
     }
 
-    /** An error of the SQL parser, whose text begins at this offset. */
+    /** Converts a parser error in text that starts at {@code offset}. */
     static SQLException of(SqlException error, int offset) {
         return of(
                 error.sqlState(),
@@ -45,7 +48,7 @@ final class ProtocolErrors {
                 "current transaction is aborted, commands ignored until end of transaction block");
     }
 
-    /** What a client of PostgreSQL is told: {@code offset} is where its statement begins. */
+    /** Returns the error to send, for a statement that starts at {@code offset} in the query. */
     static SqlErrorDetail detail(Throwable problem, int offset) {
         if (problem instanceof MalformedException malformed) {
             return new SqlErrorDetail(
@@ -55,7 +58,7 @@ final class ProtocolErrors {
                     SqlState.INTERNAL_ERROR, "internal error: " + problem, "", "", 0);
         }
         SqlErrorDetail detail = SqlErrorDetail.of((SQLException) problem);
-        // the driver has this state so that JDBC's pools keep the connection
+        // The driver uses its own SQLSTATE so that JDBC pools keep the connection.
         String state =
                 detail.sqlState().equals(SqlState.FEATURE_NOT_SUPPORTED)
                         ? SqlState.POSTGRES_FEATURE_NOT_SUPPORTED

@@ -8,11 +8,14 @@ import io.nextval.wire.program.SessionVariable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The variables that a client is told of, at first and when they change. */
+/**
+ * Sends ParameterStatus messages: all of them after login, and then each change. Used by one thread
+ * at a time.
+ */
 final class ReportedParameters {
     /**
-     * Which PostgreSQL this stands for. Clients refuse one that is older than they know, and send
-     * what older ones lack to a newer one; psql warns of one that is newer than itself.
+     * The PostgreSQL version that the server reports. Clients reject a version that is too old and
+     * use newer features with a newer one; psql warns if the server is newer than itself.
      */
     static final String POSTGRES_VERSION = "15.0";
 
@@ -28,7 +31,7 @@ final class ReportedParameters {
                     "TimeZone", SessionVariable.TIMEZONE);
 
     private final Session session;
-    private final Map<String, String> told = new HashMap<>();
+    private final Map<String, String> reported = new HashMap<>();
 
     ReportedParameters(Session session) {
         this.session = session;
@@ -44,10 +47,10 @@ final class ReportedParameters {
         changes(out);
     }
 
-    /** A client that asked for another encoding has to learn that it is still UTF8. */
+    /** Reports client_encoding again after a SET, so that the client learns it is still UTF8. */
     void wasSet(String variable) {
         if (variable.equals("client_encoding")) {
-            told.remove(variable);
+            reported.remove(variable);
         }
     }
 
@@ -55,7 +58,7 @@ final class ReportedParameters {
         VARIABLES.forEach(
                 (name, variable) -> {
                     String value = session.value(variable);
-                    if (!value.equals(told.put(name, value))) {
+                    if (!value.equals(reported.put(name, value))) {
                         BackendWriter.parameterStatus(out, name, value);
                     }
                 });

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The prepared statements and portals of one connection, counted in its {@link SessionMemory}. Used
- * by whoever has the conversation's turn.
+ * The prepared statements and portals of one connection, accounted in its {@link SessionMemory}.
+ * Used only by the thread that currently runs the {@link Conversation}.
  */
 final class SessionObjects {
     private static final long STATEMENT_CHARS_MAX = ServerLimits.POSTGRES_STATEMENT_CHARS.value();
@@ -30,7 +30,7 @@ final class SessionObjects {
         return portals.containsKey(name);
     }
 
-    /** Null if there is none. */
+    /** Returns null if the statement does not exist. */
     @Nullable PreparedQuery findStatement(String name) {
         return statements.get(name);
     }
@@ -96,7 +96,7 @@ final class SessionObjects {
         }
     }
 
-    /** The unnamed statement stays. */
+    /** Keeps the unnamed statement. */
     void closeNamedStatements() {
         statements.keySet().stream()
                 .filter(name -> !name.isEmpty())

@@ -1,17 +1,15 @@
 /**
- * PostgreSQL's protocol, version 3, for clients that have no driver of ours. {@code PostgresPort}
- * listens; {@code StartupHandshake} takes a connection from its first bytes to the end of the
- * login, by the same rules as the client port; then a {@code Conversation} answers one message
- * after the other.
+ * The PostgreSQL port, which serves version 3 of PostgreSQL's wire protocol to clients that do not
+ * use Nextval's driver. {@code PostgresPort} listens, {@code StartupHandshake} logs a client in by
+ * the same rules as the client port, and a {@code Conversation} then handles its messages in order.
  *
- * <p>Behind it stands the driver's own session, got from {@link
- * io.nextval.server.endpoint.gateway.Gateway}: SQL means the same here as there. A single number is
- * asked for from the event loop, as most statements want one; whatever else may wait runs on a
- * thread of the gateway, and meanwhile nothing more of that client is looked at.
+ * <p>Each connection is backed by a session of the JDBC driver, opened through the {@code Gateway},
+ * so SQL behaves the same on both ports. A request for a single number, the most common statement,
+ * is submitted from the event loop. Anything else that may block runs on a gateway thread, and the
+ * client's next message waits until it completes.
  *
- * <p>Whoever reaches the port can send anything, so a length is checked before anything is kept,
- * and what a client may keep here or leave unread is limited. Names follow PostgreSQL's
- * documentation of its messages.
+ * <p>All input is untrusted. A length is checked before memory is allocated, and what a client may
+ * retain or leave unread is limited. Names follow PostgreSQL's protocol documentation.
  */
 @NullMarked
 package io.nextval.server.endpoint.postgres;

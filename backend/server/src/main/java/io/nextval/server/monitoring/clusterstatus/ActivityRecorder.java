@@ -21,14 +21,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers what this node had done at each of the last seconds. It reads a few counters once a
- * second, on a thread of its own. Any thread may ask.
+ * Keeps a per-second history of this node's throughput and latency. A dedicated thread samples the
+ * counters once a second. Thread-safe.
  */
 final class ActivityRecorder implements AutoCloseable {
-    /** How far back anybody can look. */
+    /** The length of the history. */
     static final int SECONDS = 300;
 
-    /** What happens "now" is what happened in so many seconds: calm, and soon right. */
+    /**
+     * The window of the current rates: long enough to be steady, short enough to follow changes.
+     */
     static final int NOW_SECONDS = 5;
 
     private static final Logger LOG = LoggerFactory.getLogger(ActivityRecorder.class);
@@ -37,17 +39,17 @@ final class ActivityRecorder implements AutoCloseable {
     private final Meters meters;
     private final List<GroupReplica> replicas;
 
-    /** From the newest to the oldest. */
+    /** Newest first. */
     private final Deque<Moment> moments = new ArrayDeque<>();
 
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("figures"));
 
     /**
-     * Totals at one moment.
+     * The counters at one instant.
      *
-     * @param numbers handed out, by group
-     * @param committed last entry known to be committed, by group
+     * @param numbers the numbers issued, by group
+     * @param committed the last known commit index, by group
      */
     record Moment(Sample sample, Map<Integer, Long> numbers, Map<Integer, Long> committed) {}
 
@@ -56,12 +58,13 @@ final class ActivityRecorder implements AutoCloseable {
         this.replicas = replicas;
     }
 
-    /** Begins to look at the counters. */
+    /** Starts sampling. */
     void start() {
-        var unused = thread.scheduleAtFixedRate(this::look, 0, PERIOD_NANOS, TimeUnit.NANOSECONDS);
+        var unused =
+                thread.scheduleAtFixedRate(this::sample, 0, PERIOD_NANOS, TimeUnit.NANOSECONDS);
     }
 
-    private void look() {
+    private void sample() {
         try {
             Map<Integer, Long> numbers = new HashMap<>();
             for (GroupMeters group : meters.groups()) {
@@ -72,12 +75,12 @@ final class ActivityRecorder implements AutoCloseable {
                 committed.put(replica.group(), replica.committed());
             }
             add(new Moment(meters.sample(), numbers, committed));
-        } catch (RuntimeException e) { // a group that is being opened again
+        } catch (RuntimeException e) { // a group is being reopened
             LOG.debug("skipped an activity sample", e);
         }
     }
 
-    /** Takes a moment; one that comes right after another, as after a pause, says nothing. */
+    /** Adds a sample, unless it follows the previous one too closely, as after a process pause. */
     synchronized void add(Moment moment) {
         Moment last = moments.peekFirst();
         if (last != null
@@ -90,7 +93,7 @@ final class ActivityRecorder implements AutoCloseable {
         }
     }
 
-    /** What was done in each second, from the last full one back to the start or the limit. */
+    /** Returns the activity per second, from the last complete second backward. */
     synchronized List<ActivitySecond> seconds() {
         List<ActivitySecond> seconds = new ArrayList<>();
         Iterator<Moment> back = moments.iterator();
@@ -99,7 +102,7 @@ final class ActivityRecorder implements AutoCloseable {
             Moment earlier = back.next();
             seconds.add(between(earlier.sample(), later.sample()));
             long apart = later.sample().nanoTime() - earlier.sample().nanoTime();
-            long idle = Math.round((double) apart / PERIOD_NANOS) - 1; // the process stood still
+            long idle = Math.round((double) apart / PERIOD_NANOS) - 1; // the process was paused
             for (long i = 0; i < idle && seconds.size() < SECONDS; i++) {
                 seconds.add(ActivitySecond.IDLE);
             }
@@ -121,7 +124,7 @@ final class ActivityRecorder implements AutoCloseable {
                 : new ActivitySecond(numbers, durations);
     }
 
-    /** How many numbers of a group this node hands out in a second, now. */
+    /** Returns the current rate at which this node issues the group's numbers. */
     synchronized double numbersPerSecond(int group) {
         Moment newest = moments.peekFirst();
         if (newest == null) {
@@ -142,8 +145,7 @@ final class ActivityRecorder implements AutoCloseable {
     }
 
     /**
-     * For how many seconds there have been entries behind this one, 0 if it was the last one a
-     * moment ago.
+     * Returns the seconds since the group's commit index passed {@code index}; 0 if it just did.
      */
     synchronized long secondsSince(int group, long index) {
         long now = System.nanoTime();

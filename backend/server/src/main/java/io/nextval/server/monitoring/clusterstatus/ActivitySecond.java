@@ -5,28 +5,28 @@ import io.nextval.server.monitoring.instruments.DurationHistogram;
 import java.util.Arrays;
 
 /**
- * What one node or all of them did for callers in one second. Immutable, though its array is not
- * copied.
+ * The numbers issued and calls served in one second, by one node or by the cluster. Immutable,
+ * although the array is not copied.
  *
- * @param numbers handed out
- * @param durations how many calls for numbers took how long, by the buckets of {@link
- *     DurationHistogram}; empty for none
+ * @param numbers the numbers issued
+ * @param durations the calls for numbers in each bucket of {@link DurationHistogram}; may be empty
+ *     if there were none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record ActivitySecond(long numbers, long[] durations) {
     static final ActivitySecond IDLE = new ActivitySecond(0, new long[0]);
 
-    /** How many calls for numbers were answered. */
+    /** Returns the count of completed calls for numbers. */
     public long calls() {
         return Arrays.stream(durations).sum();
     }
 
-    /** What half of the calls did not exceed, in nanoseconds; -1 if there were none. */
+    /** Returns the median latency, or -1 if there were no calls. */
     public long medianNanos() {
         return nanos(0.5);
     }
 
-    /** What 99 of 100 calls did not exceed, in nanoseconds; -1 if there were none. */
+    /** Returns the 99th percentile latency, or -1 if there were no calls. */
     public long p99Nanos() {
         return nanos(0.99);
     }
@@ -39,8 +39,8 @@ public record ActivitySecond(long numbers, long[] durations) {
         return numbers == 0 && durations.length == 0;
     }
 
-    /** Both together. */
-    ActivitySecond and(ActivitySecond other) {
+    /** Returns the sum of both. */
+    ActivitySecond plus(ActivitySecond other) {
         if (isIdle()) {
             return other;
         } else if (other.isIdle()) {

@@ -32,13 +32,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * What all nodes do right now, gathered on this one when somebody looks. Any thread; nothing
- * blocks. However many look, the others are asked once a second at most.
+ * Collects the status of all nodes on demand, for the SQL views and the web page. Thread-safe and
+ * non-blocking. It queries the other nodes at most once a second, however many callers there are.
  */
 public final class ClusterStatusCollector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStatusCollector.class);
 
-    /** Nodes that are well answer within milliseconds; the others are not waited for. */
+    /** Healthy nodes respond within milliseconds; the collector does not wait longer for others. */
     private static final long ANSWER_MILLIS = 800;
 
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -48,13 +48,13 @@ public final class ClusterStatusCollector implements AutoCloseable {
     private final LocalStatusCollector self;
     private final EventCollector events;
     private @Nullable CompletableFuture<ClusterReport> latest;
-    private long seenNanos;
+    private long collectedNanos;
 
     /**
-     * Begins to remember what this node does, and to tell others who ask.
+     * Starts to record this node's activity and to serve its status to peers.
      *
-     * @param connections how many clients are connected
-     * @param events what this node saw happen
+     * @param connections returns the count of client connections
+     * @param events the events that this node observed
      */
     public ClusterStatusCollector(
             ClusterView view,
@@ -71,30 +71,33 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 .answerWith(PeerStatusExchange.HOW_ARE_YOU, () -> NodeStatusCodec.of(self.now()));
     }
 
-    /** How the cluster is: known within a second, at most a second old, and never a failure. */
+    /** Returns a report that is at most a second old. Completes within a second and never fails. */
     public synchronized CompletableFuture<ClusterReport> look() {
         CompletableFuture<ClusterReport> known = latest;
-        if (known == null || (known.isDone() && System.nanoTime() - seenNanos > FRESH_NANOS)) {
-            known = gather().whenComplete((report, failure) -> seen());
+        if (known == null || (known.isDone() && System.nanoTime() - collectedNanos > FRESH_NANOS)) {
+            known = collect().whenComplete((report, failure) -> markCollected());
             latest = known;
         }
         return known.copy();
     }
 
-    private synchronized void seen() {
-        seenNanos = System.nanoTime();
+    private synchronized void markCollected() {
+        collectedNanos = System.nanoTime();
     }
 
-    /** What the nodes saw happen lately, the newest first; known as soon, and never a failure. */
+    /**
+     * Returns the recent events of all nodes, newest first. Completes within a second and never
+     * fails.
+     */
     public CompletableFuture<List<Event>> events() {
         return events.look();
     }
 
-    /** What a node answered; figures are null if it did not say any. */
-    private record Heard(boolean up, @Nullable NodeStatus nodeStatus) {}
+    /** A node's response; the status is null if the node sent none. */
+    private record Response(boolean up, @Nullable NodeStatus nodeStatus) {}
 
-    private CompletableFuture<ClusterReport> gather() {
-        Map<String, CompletableFuture<Heard>> others = new HashMap<>();
+    private CompletableFuture<ClusterReport> collect() {
+        Map<String, CompletableFuture<Response>> others = new HashMap<>();
         view.others()
                 .ask(PeerStatusExchange.HOW_ARE_YOU, ANSWER_MILLIS)
                 .forEach(
@@ -102,35 +105,36 @@ public final class ClusterStatusCollector implements AutoCloseable {
                                 others.put(
                                         node,
                                         answer.thenApply(text -> heard(node, text))
-                                                .exceptionally(silent -> new Heard(false, null))));
+                                                .exceptionally(
+                                                        silent -> new Response(false, null))));
         return CompletableFuture.allOf(others.values().toArray(CompletableFuture[]::new))
                 .thenApply(
                         done -> {
-                            Map<String, Heard> heard = new HashMap<>();
+                            Map<String, Response> heard = new HashMap<>();
                             others.forEach((node, answer) -> heard.put(node, answer.join()));
-                            heard.put(view.nodeId(), new Heard(true, self.now()));
+                            heard.put(view.nodeId(), new Response(true, self.now()));
                             return report(heard);
                         });
     }
 
-    private static Heard heard(String node, String text) {
+    private static Response heard(String node, String text) {
         try {
-            return new Heard(true, text.isEmpty() ? null : NodeStatusCodec.parse(text));
+            return new Response(true, text.isEmpty() ? null : NodeStatusCodec.parse(text));
         } catch (IOException e) {
             LOG.debug("cannot parse the status of node {}", node, e);
-            return new Heard(true, null);
+            return new Response(true, null);
         }
     }
 
-    private ClusterReport report(Map<String, Heard> heard) {
+    private ClusterReport report(Map<String, Response> heard) {
         List<NodeReport> nodes = new ArrayList<>();
         List<ActivitySecond> seconds = new ArrayList<>();
         Set<String> alive = alive(heard);
         for (KnownNode node : view.knownNodes()) {
             String id = node.record().id();
-            Heard of = heard.getOrDefault(id, new Heard(false, null));
+            Response of = heard.getOrDefault(id, new Response(false, null));
             if (alive.contains(id)) {
-                of = new Heard(true, of.nodeStatus());
+                of = new Response(true, of.nodeStatus());
             }
             nodes.add(node(node, of));
             if (of.nodeStatus() != null) {
@@ -165,11 +169,12 @@ public final class ClusterStatusCollector implements AutoCloseable {
     }
 
     /**
-     * Who was heard of lately by others: one that only answers late, as it is busy, is not down.
+     * Returns the nodes that others heard from recently. A busy node that responds late is not
+     * down.
      */
-    private static Set<String> alive(Map<String, Heard> heard) {
+    private static Set<String> alive(Map<String, Response> heard) {
         Set<String> alive = new HashSet<>();
-        for (Heard node : heard.values()) {
+        for (Response node : heard.values()) {
             NodeStatus nodeStatus = node.nodeStatus();
             if (nodeStatus != null) {
                 for (Membership in : nodeStatus.groups()) {
@@ -184,18 +189,18 @@ public final class ClusterStatusCollector implements AutoCloseable {
         return alive;
     }
 
-    /** Nodes begin their seconds at different moments, so a second here is one and a bit. */
+    /** Nodes sample at different instants, so each sum covers slightly more than a second. */
     private static void add(List<ActivitySecond> sums, List<ActivitySecond> seconds) {
         for (int i = 0; i < seconds.size(); i++) {
             if (i < sums.size()) {
-                sums.set(i, sums.get(i).and(seconds.get(i)));
+                sums.set(i, sums.get(i).plus(seconds.get(i)));
             } else {
                 sums.add(seconds.get(i));
             }
         }
     }
 
-    private NodeReport node(KnownNode node, Heard heard) {
+    private NodeReport node(KnownNode node, Response heard) {
         String id = node.record().id();
         long behind = -1;
         boolean votes = false;
@@ -206,11 +211,11 @@ public final class ClusterStatusCollector implements AutoCloseable {
         return new NodeReport(node, heard.up(), !votes, behind, heard.nodeStatus());
     }
 
-    private GroupReport group(GroupReplica replica, Map<String, Heard> heard) {
+    private GroupReport group(GroupReplica replica, Map<String, Response> heard) {
         int group = replica.group();
         String leader = "";
         Membership leading = null;
-        for (Map.Entry<String, Heard> node : heard.entrySet()) {
+        for (Map.Entry<String, Response> node : heard.entrySet()) {
             Membership in = membership(node.getValue(), group);
             if (in != null
                     && in.leader().equals(node.getKey())
@@ -219,9 +224,9 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 leading = in;
             }
         }
-        Heard believed = heard.get(replica.leader());
-        if (leading == null && believed != null && believed.nodeStatus() == null) {
-            leader = replica.leader(); // it does not say so itself: it is busy, or older
+        Response presumedLeader = heard.get(replica.leader());
+        if (leading == null && presumedLeader != null && presumedLeader.nodeStatus() == null) {
+            leader = replica.leader(); // the leader is too busy or too old a version to report
         }
         int slots = 0;
         for (SlotRun run : view.topology().slots()) {
@@ -238,7 +243,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 leading == null ? List.of() : leading.followers());
     }
 
-    private static @Nullable Membership membership(Heard node, int group) {
+    private static @Nullable Membership membership(Response node, int group) {
         NodeStatus nodeStatus = node.nodeStatus();
         if (nodeStatus != null) {
             for (Membership in : nodeStatus.groups()) {

@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * What all nodes saw happen lately, gathered when somebody looks, every few seconds at most. Any
- * thread; nothing blocks. A node that is down or of an older version says nothing, and is not
- * waited for.
+ * Collects the recent events of all nodes on demand, at most once every few seconds. Thread-safe
+ * and non-blocking. A node that is down or runs an older version contributes nothing and does not
+ * delay the result beyond a short timeout.
  */
 final class EventCollector {
     private static final long ANSWER_MILLIS = 800;
     private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Nodes notice a thing within so long of each other, with clocks that go about right. */
+    /** Nodes with roughly synchronized clocks observe the same event within this interval. */
     private static final long SAME_MILLIS = 10_000;
 
     private final ClusterView view;
@@ -41,18 +41,18 @@ final class EventCollector {
         view.others().answerWith(PeerStatusExchange.WHAT_HAPPENED, () -> text(own.list()));
     }
 
-    /** The newest first; never a failure. */
+    /** Returns the events, newest first. Never fails. */
     synchronized CompletableFuture<List<Event>> look() {
         CompletableFuture<List<Event>> known = latest;
         if (known == null || System.nanoTime() - askedNanos > FRESH_NANOS) {
             askedNanos = System.nanoTime();
-            known = gather();
+            known = collect();
             latest = known;
         }
         return known.copy();
     }
 
-    private CompletableFuture<List<Event>> gather() {
+    private CompletableFuture<List<Event>> collect() {
         Collection<CompletableFuture<List<Event>>> others =
                 view.others().ask(PeerStatusExchange.WHAT_HAPPENED, ANSWER_MILLIS).values().stream()
                         .map(
@@ -65,29 +65,34 @@ final class EventCollector {
                         done -> {
                             List<Event> all = new ArrayList<>(own.list());
                             others.forEach(answer -> all.addAll(answer.join()));
-                            return told(all);
+                            return merge(all);
                         });
     }
 
-    /** The newest; what several nodes saw is told once, as the first of them saw it. */
-    static List<Event> told(List<Event> all) {
+    /**
+     * Returns the newest events. An event with several observers appears once, with the earliest
+     * time.
+     */
+    static List<Event> merge(List<Event> all) {
         all.sort(Comparator.comparingLong(Event::millis));
-        List<Event> told = new ArrayList<>();
+        List<Event> merged = new ArrayList<>();
         for (Event event : all) {
-            if (!told.isEmpty() && event.isLike(told.get(0))) {
-                told.set(0, event.with(told.get(0)));
-            } else if (!event.seenByAll() || told.stream().noneMatch(k -> same(k, event))) {
-                told.add(0, event);
+            if (!merged.isEmpty() && event.isLike(merged.get(0))) {
+                merged.set(0, event.with(merged.get(0)));
+            } else if (!event.seenByAll() || merged.stream().noneMatch(k -> same(k, event))) {
+                merged.add(0, event);
             }
         }
-        return List.copyOf(told.subList(0, Math.min(Events.MAX, told.size())));
+        return List.copyOf(merged.subList(0, Math.min(Events.MAX, merged.size())));
     }
 
     private static boolean same(Event known, Event event) {
         return known.text().equals(event.text()) && event.millis() - known.millis() < SAME_MILLIS;
     }
 
-    /** A line for each; what users named may have anything in it. */
+    /**
+     * Encodes one event per line. The strings are URL-encoded because they contain users' names.
+     */
     static String text(List<Event> events) {
         return events.stream()
                 .map(

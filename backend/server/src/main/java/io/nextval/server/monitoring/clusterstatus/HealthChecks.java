@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What an operator wants to be woken for. Each limit is far from what an idle or a busy cluster
- * does, and from what passes by itself.
+ * Evaluates alert conditions on the cluster's status, for {@link ClusterStatusCollector}. Each
+ * threshold is far from what an idle or busy cluster reaches, and from transient conditions.
  */
 final class HealthChecks {
-    /** A follower that lacks entries for so long does not keep up, or does not write any. */
+    /** A follower that lags this long is too slow or has stopped writing. */
     static final long BEHIND_SECONDS = 60;
 
-    /** A node needs less for its logs and snapshots, and stops when nothing is left. */
+    /** More than a node needs for its logs and snapshots. A node exits when its disk is full. */
     static final long DISK_BYTES = 1L << 30;
 
-    /** Of a small disk this share is enough. */
+    /** On a small disk, this fraction (one in so many) of free space is enough. */
     static final int DISK_SHARE = 10;
 
     private static final long DAY_SECONDS = 86_400;
 
     static final long CERTIFICATE_SECONDS = 14 * DAY_SECONDS;
 
-    /** Short-lived ones are replaced when a third or a half of their time is left. */
+    /** Short-lived certificates are renewed when a third or half of their lifetime remains. */
     static final int CERTIFICATE_SHARE = 4;
 
     private final List<Problem> problems = new ArrayList<>();
@@ -121,7 +121,7 @@ final class HealthChecks {
             return;
         }
         for (NodeReport node : nodes) {
-            if (hearsNobody(node, group.group())) {
+            if (knowsNoLeader(node, group.group())) {
                 add(
                         Kind.LEADER_UNHEARD,
                         "node " + node.id(),
@@ -139,7 +139,7 @@ final class HealthChecks {
         group.followers().forEach(follower -> follower(follower, group));
     }
 
-    private static boolean hearsNobody(NodeReport node, int group) {
+    private static boolean knowsNoLeader(NodeReport node, int group) {
         NodeStatus nodeStatus = node.nodeStatus();
         return nodeStatus != null
                 && nodeStatus.groups().stream()
@@ -148,7 +148,10 @@ final class HealthChecks {
                         .anyMatch(String::isEmpty);
     }
 
-    /** One that is down is told of already, and one that learns is behind by its nature. */
+    /**
+     * Skips a node that is down, which is reported already, and a learner, which is expected to
+     * lag.
+     */
     private void follower(Follower follower, GroupReport group) {
         if (follower.heard()
                 && follower.behindSeconds() >= BEHIND_SECONDS

@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** How this node is, whenever somebody wants to know. Any thread; it reads what is there. */
+/**
+ * Builds this node's {@link NodeStatus} from its current state, for itself and for peers.
+ * Thread-safe.
+ */
 final class LocalStatusCollector {
     private static final Logger LOG = LoggerFactory.getLogger(LocalStatusCollector.class);
 

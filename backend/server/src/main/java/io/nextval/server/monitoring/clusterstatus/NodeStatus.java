@@ -3,18 +3,17 @@ package io.nextval.server.monitoring.clusterstatus;
 import java.util.List;
 
 /**
- * What a node says of itself at one moment.
+ * The status that a node reports about itself.
  *
- * @param version of its program
- * @param connections clients that are connected
- * @param diskFree bytes that are left on the disk of its data directory, -1 if not known
- * @param diskSize bytes of that disk, -1 if not known
+ * @param version the server version
+ * @param connections the count of client connections
+ * @param diskFree free bytes on the data directory's disk, or -1 if unknown
+ * @param diskSize the size of that disk in bytes, or -1 if unknown
  * @param diskOverdue whether an fsync on that disk is overdue
- * @param certificateEnds when its certificate ends, in seconds since 1970; 0 without TLS
- * @param certificateBegan when that one began to be valid, likewise
- * @param groups its part in each group, the catalog first
- * @param seconds what it did for callers, from the last full second back to its start, some minutes
- *     at most
+ * @param certificateEnds the Unix time at which the certificate expires, or 0 without TLS
+ * @param certificateBegan the Unix time at which the certificate became valid, or 0 without TLS
+ * @param groups the node's view of each group, the catalog first
+ * @param seconds its activity over the last few minutes, from the last complete second backward
  */
 public record NodeStatus(
         String version,
@@ -33,11 +32,11 @@ public record NodeStatus(
     }
 
     /**
-     * A node's part in a group.
+     * A node's view of one group.
      *
-     * @param leader the node that leads the group and was heard of lately, empty if there is none
-     * @param numbersPerSecond that this node hands out as its leader
-     * @param followers the other nodes of the group; only if this one leads it
+     * @param leader the recently active leader, or empty if there is none
+     * @param numbersPerSecond the rate at which this node issues numbers as leader
+     * @param followers the group's other nodes; empty unless this node is the leader
      */
     public record Membership(
             int group,
@@ -51,15 +50,15 @@ public record NodeStatus(
     }
 
     /**
-     * A node that gets a group's log, as the group's leader sees it.
+     * A follower or learner, as the group's leader sees it.
      *
-     * @param heard whether it was heard of lately
-     * @param behind how many committed entries it does not know to be so, -1 if not known
-     * @param behindSeconds for how long there have been such entries
+     * @param heard whether the leader heard from it recently
+     * @param behind the committed entries that it does not know to be committed, or -1 if unknown
+     * @param behindSeconds the age of the oldest such entry
      */
     public record Follower(String node, boolean heard, long behind, long behindSeconds) {}
 
-    /** What it does at the moment. */
+    /** Returns the node's current throughput and latency. */
     public Rates now() {
         return Rates.of(seconds);
     }

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * {@link NodeStatus} as nodes tell them to one another: a line for each thing, its words separated
- * by spaces.
+ * Encodes a {@link NodeStatus} for peers. Stateless. The format has one item per line, with fields
+ * separated by spaces.
  *
  * <pre>
  *   version 0.1.0
@@ -21,18 +21,18 @@ import java.util.List;
  *   certificate ENDS BEGAN                   in seconds since 1970, 0 for none
  *   group 1 n1 TERM NUMBERS_PER_SECOND       - for no leader
  *   follower n2 heard BEHIND SECONDS         of the group above
- *   second 1200 50000:17 60000:3             numbers, and calls by the bound of their duration
- *   idle 12                                  so many seconds
+ *   second 1200 50000:17 60000:3             numbers, then latency bucket bound:calls
+ *   idle 12                                  a run of idle seconds
  * </pre>
  *
- * <p>Later versions add lines, and words at the end of lines, which earlier ones skip.
+ * <p>Later versions may add lines or append fields; earlier versions ignore both.
  */
 final class NodeStatusCodec {
     private static final String NONE = "-";
     private static final String HEARD = "heard";
 
-    /** Beyond the last bound of {@link DurationHistogram}. */
-    private static final long ENDLESS = Long.MAX_VALUE;
+    /** The bound of the overflow bucket of {@link DurationHistogram}. */
+    private static final long UNBOUNDED = Long.MAX_VALUE;
 
     private static final long[] BOUNDS = DurationHistogram.boundsNanos();
 
@@ -87,7 +87,7 @@ final class NodeStatusCodec {
         long[] counts = second.durations();
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] != 0) {
-                text.append(' ').append(i < BOUNDS.length ? BOUNDS[i] : ENDLESS);
+                text.append(' ').append(i < BOUNDS.length ? BOUNDS[i] : UNBOUNDED);
                 text.append(':').append(counts[i]);
             }
         }
@@ -95,9 +95,9 @@ final class NodeStatusCodec {
     }
 
     /**
-     * Reads what another node said.
+     * Decodes a peer's status.
      *
-     * @throws IOException if it is not of this form
+     * @throws IOException if the text is malformed
      */
     static NodeStatus parse(String text) throws IOException {
         try {
@@ -107,7 +107,7 @@ final class NodeStatusCodec {
         }
     }
 
-    /** What was read so far. */
+    /** Accumulates the parsed lines. */
     private static final class Reader {
         private String version = "";
         private long connections;
@@ -158,7 +158,7 @@ final class NodeStatusCodec {
                 case "second" -> add(second(words), 1);
                 case "idle" -> add(ActivitySecond.IDLE, Integer.parseInt(words[1]));
                 default -> {
-                    // of a later version
+                    // added by a later version
                 }
             }
         }
@@ -187,7 +187,10 @@ final class NodeStatusCodec {
             }
         }
 
-        /** The other's buckets may be others; a call counts in the next greater one of ours. */
+        /**
+         * The peer's buckets may differ; each is mapped to the local bucket that contains its
+         * bound.
+         */
         private static ActivitySecond second(String[] words) {
             long[] durations = new long[BOUNDS.length + 1];
             for (int i = 2; i < words.length; i++) {

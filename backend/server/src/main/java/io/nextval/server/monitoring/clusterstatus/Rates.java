@@ -17,7 +17,7 @@ public record Rates(double numbers, double calls, long medianNanos, long p99Nano
         int over = Math.min(ActivityRecorder.NOW_SECONDS, seconds.size());
         ActivitySecond all = ActivitySecond.IDLE;
         for (ActivitySecond second : seconds.subList(0, over)) {
-            all = all.and(second);
+            all = all.plus(second);
         }
         double length = Math.max(1, over);
         return new Rates(

@@ -1,12 +1,12 @@
 /**
- * What all nodes do right now, gathered on one of them. {@code ActivityRecorder} reads the node's
- * own {@code Meters} once a second, {@code LocalStatusCollector} adds how its groups, its disk and
- * its certificate are, {@code ClusterStatusCollector} asks the other nodes for the same, {@code
- * EventCollector} what they saw happen, and {@code HealthChecks} says what is not well. SQL views,
- * {@code nextval status} and the web page show it.
+ * Collects the current status of all nodes on one of them, for the SQL views, {@code nextval
+ * status} and the web page. {@code ActivityRecorder} samples the node's {@code Meters} once a
+ * second, and {@code LocalStatusCollector} adds the state of its groups, disk and certificate.
+ * {@code ClusterStatusCollector} requests the same from the other nodes, {@code EventCollector}
+ * requests their recent events, and {@code HealthChecks} derives the problems.
  *
- * <p>A node that hangs, is down or of an older version must not hold up the answer of the others:
- * what it would say is not known then. Nothing is asked while nobody looks.
+ * <p>A node that hangs, is down or runs an older version must not block the report; its status is
+ * then unknown. Nodes are queried only on demand.
  */
 @NullMarked
 package io.nextval.server.monitoring.clusterstatus;

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How long something took, counted in buckets that are at most a third apart. Any thread may add or
- * read; whoever reads while others add sees each of them or not.
+ * A latency histogram whose bucket bounds are at most a third apart. Thread-safe; a reader may or
+ * may not see a concurrent update.
  */
 public final class DurationHistogram {
     private static final long FIRST_NANOS = 10_000;
@@ -20,7 +20,7 @@ public final class DurationHistogram {
         Arrays.setAll(counts, i -> new LongAdder());
     }
 
-    /** 10, 12, 15… microseconds, up to 80 seconds. */
+    /** Returns the bounds 10, 12, 15… microseconds, up to 80 seconds. */
     private static long[] bounds() {
         long[] bounds = new long[DECADES * STEPS.length];
         long decade = FIRST_NANOS / STEPS[0];
@@ -33,19 +33,19 @@ public final class DurationHistogram {
         return bounds;
     }
 
-    /** The buckets' upper bounds in nanoseconds, each inclusive; one more bucket has none. */
+    /** Returns the inclusive upper bounds. An overflow bucket follows the last bound. */
     public static long[] boundsNanos() {
         return BOUNDS.clone();
     }
 
-    /** One more took this long. */
-    public void add(long took) {
-        int found = Arrays.binarySearch(BOUNDS, took);
+    /** Records one duration, in nanoseconds. */
+    public void add(long durationNanos) {
+        int found = Arrays.binarySearch(BOUNDS, durationNanos);
         counts[found < 0 ? -found - 1 : found].increment();
-        nanos.add(took);
+        nanos.add(durationNanos);
     }
 
-    /** How many took how long, by the buckets of {@link #boundsNanos} and the one beyond them. */
+    /** Returns the count of each bucket of {@link #boundsNanos}, then of the overflow bucket. */
     public long[] counts() {
         long[] now = new long[counts.length];
         addTo(now);
@@ -58,24 +58,23 @@ public final class DurationHistogram {
         }
     }
 
-    /** How long all of them took together. */
+    /** Returns the sum of all durations. */
     public long sumNanos() {
         return nanos.sum();
     }
 
     /**
-     * The time that this share of the calls did not exceed, in nanoseconds, as exact as the buckets
-     * are; -1 if there were none.
+     * Estimates a quantile by interpolating within its bucket. Returns -1 if all counts are zero.
      *
-     * @param counts of the buckets, such as the difference between two of {@link #counts}
-     * @param share 0.5 for the median
+     * @param counts bucket counts, such as the difference of two results of {@link #counts}
+     * @param quantile 0.5 for the median
      */
-    public static long quantileNanos(long[] counts, double share) {
+    public static long quantileNanos(long[] counts, double quantile) {
         long all = Arrays.stream(counts).sum();
         if (all <= 0) {
             return -1;
         }
-        double rank = share * all;
+        double rank = quantile * all;
         long below = 0;
         int last = BOUNDS.length - 1;
         for (int i = 0; i <= last; i++) {

@@ -6,13 +6,15 @@ import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Ratis logs once a node has said why it stops: an error with a stack trace for each call that
- * fails from then on, hundreds in a second.
+ * Silences Ratis once a node has logged why it is stopping. Ratis would otherwise log a stack trace
+ * for every call that fails from then on, hundreds per second.
  */
 public final class ShutdownLogFilter {
     private ShutdownLogFilter() {}
 
-    /** Leaves it out of the log; for a process that ends with its node, and logs by Logback. */
+    /**
+     * Turns off Ratis' logger, if Logback is in use. Only for a process that exits with its node.
+     */
     public static void mute() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
             log.getLogger("org.apache.ratis").setLevel(Level.OFF);

@@ -3,7 +3,7 @@ package io.nextval.server.monitoring.instruments;
 import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How large something was, counted in buckets that double: 1, 2, 4… 1,024. Any thread. */
+/** A histogram of sizes with the bucket bounds 1, 2, 4… 1,024. Thread-safe. */
 public final class SizeHistogram {
     private static final int BOUNDS = 11;
 
@@ -14,26 +14,26 @@ public final class SizeHistogram {
         Arrays.setAll(counts, i -> new LongAdder());
     }
 
-    /** The buckets' upper bounds, each inclusive; one more bucket has none. */
+    /** Returns the inclusive upper bounds. An overflow bucket follows the last bound. */
     public static long[] bounds() {
         long[] bounds = new long[BOUNDS];
         Arrays.setAll(bounds, i -> 1L << i);
         return bounds;
     }
 
-    /** One more was of this size, at least 1. */
+    /** Records one size, which must be at least 1. */
     public void add(int size) {
         int bucket = Integer.SIZE - Integer.numberOfLeadingZeros(size - 1);
         counts[Math.min(BOUNDS, bucket)].increment();
         sum.add(size);
     }
 
-    /** How many were how large, by the buckets of {@link #bounds} and the one beyond them. */
+    /** Returns the count of each bucket of {@link #bounds}, then of the overflow bucket. */
     public long[] counts() {
         return Arrays.stream(counts).mapToLong(LongAdder::sum).toArray();
     }
 
-    /** All sizes together. */
+    /** Returns the sum of all sizes. */
     public long sum() {
         return sum.sum();
     }

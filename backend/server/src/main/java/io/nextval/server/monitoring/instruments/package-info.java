@@ -1,11 +1,11 @@
 /**
- * What operators see of a node beyond its answers: what it counts and times ({@code Meters}), lines
- * for calls that took long ({@code SlowCalls}), and the audit log, a line for each login, DDL
- * statement, grant and change of a user ({@code AuditLog}).
+ * Records what a node does: counters and histograms ({@code Meters}), the log of slow calls ({@code
+ * SlowCalls}), recent events ({@code Events}), and the audit log of logins, DDL statements, grants
+ * and changes to users ({@code AuditLog}).
  *
- * <p>Whoever reaches the client port can be refused as often as he likes, so {@code RefusedLogins}
- * lets only a few lines a second through. No line of the audit log holds a password, a verifier, or
- * the text of a statement.
+ * <p>Anyone who reaches a port can fail to log in at any rate, so {@code RefusedLogins} allows only
+ * a few audit lines per second. The audit log never contains a password, a verifier or the text of
+ * a statement.
  */
 @NullMarked
 package io.nextval.server.monitoring.instruments;

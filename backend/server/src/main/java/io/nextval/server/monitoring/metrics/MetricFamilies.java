@@ -21,11 +21,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The figures as they are at one moment, in the classes of the client library. One thread. */
+/**
+ * Accumulates the samples of one scrape as snapshots of the Prometheus client library. Not
+ * thread-safe.
+ */
 final class MetricFamilies {
     private static final double NANOS = 1e9;
 
-    /** Bounds of the buckets that Prometheus gets: each is one of {@link DurationHistogram}. */
+    /** The exported bucket bounds. Each must also be a bound of {@link DurationHistogram}. */
     private static final double[] SECONDS = {
         0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5,
         10
@@ -58,7 +61,7 @@ final class MetricFamilies {
         add(gauges, metric, new GaugeDataPointSnapshot(value, labels(metric, labels), null));
     }
 
-    /** Prometheus has no other numbers; beyond 2 to the power of 53 the last digits are lost. */
+    /** Prometheus stores doubles, so values above 2^53 lose precision. */
     void gauge(Metric metric, long value, String... labels) {
         gauge(metric, (double) value, labels);
     }
@@ -67,13 +70,13 @@ final class MetricFamilies {
         gauge(metric, value ? 1L : 0L, labels);
     }
 
-    /** All of these durations together. */
+    /** Adds one histogram that is the sum of the given ones. */
     void durations(Metric metric, Collection<DurationHistogram> all, String... labels) {
         long[] bounds = DurationHistogram.boundsNanos();
         long[] counts = new long[SECONDS.length + 1];
         long sum = 0;
-        for (DurationHistogram some : all) {
-            long[] fine = some.counts();
+        for (DurationHistogram histogram : all) {
+            long[] fine = histogram.counts();
             int bucket = 0;
             for (int i = 0; i < fine.length; i++) {
                 while (bucket < SECONDS.length
@@ -83,7 +86,7 @@ final class MetricFamilies {
                 }
                 counts[bucket] += fine[i];
             }
-            sum += some.sumNanos();
+            sum += histogram.sumNanos();
         }
         histogram(metric, SECONDS, counts, sum / NANOS, labels);
     }
@@ -115,16 +118,17 @@ final class MetricFamilies {
 
     List<MetricSnapshot> snapshots() {
         List<MetricSnapshot> all = new ArrayList<>();
-        infos.forEach((metric, points) -> all.add(new InfoSnapshot(about(metric), points)));
-        counters.forEach((metric, points) -> all.add(new CounterSnapshot(about(metric), points)));
-        gauges.forEach((metric, points) -> all.add(new GaugeSnapshot(about(metric), points)));
+        infos.forEach((metric, points) -> all.add(new InfoSnapshot(metadata(metric), points)));
+        counters.forEach(
+                (metric, points) -> all.add(new CounterSnapshot(metadata(metric), points)));
+        gauges.forEach((metric, points) -> all.add(new GaugeSnapshot(metadata(metric), points)));
         histograms.forEach(
-                (metric, points) -> all.add(new HistogramSnapshot(about(metric), points)));
+                (metric, points) -> all.add(new HistogramSnapshot(metadata(metric), points)));
         return all;
     }
 
-    /** The library puts the ending that belongs to the type behind the name by itself. */
-    private static MetricMetadata about(Metric metric) {
+    /** Strips the type's suffix from the name, because the library appends it. */
+    private static MetricMetadata metadata(Metric metric) {
         String name = metric.exposedName().replaceFirst("_(total|info)$", "");
         return new MetricMetadata(name, metric.help().replace("`", ""));
     }

@@ -31,13 +31,12 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Reads all figures of a node. It looks into directories, and for a moment into the state of each
- * group, so not on a thread that serves anybody.
+ * Reads all metrics of a node for one scrape. It lists directories and briefly reads each group's
+ * state, so it must not run on a thread that serves clients.
  *
- * @param clusterId of the node's cluster
- * @param connections how many clients are connected
- * @param certificateEnds when the first of the node's certificates ends, in seconds since 1970; 0
- *     without TLS
+ * @param clusterId the id of the node's cluster
+ * @param connections returns the count of client connections
+ * @param certificateEnds returns the Unix time at which the certificate expires, or 0 without TLS
  */
 record MetricsCollector(
         ClusterView view,
@@ -48,126 +47,126 @@ record MetricsCollector(
     private static final Logger LOG = LoggerFactory.getLogger(MetricsCollector.class);
     private static final double NANOS = 1e9;
 
-    /** What this user may see: of sequences that he may not read, nothing. */
-    MetricFamilies metricFamilies(Actor actor) {
-        MetricFamilies metricFamilies = new MetricFamilies();
-        metricFamilies.info(Metric.NODE_INFO, clusterId, view.nodeId(), ServerVersion.current());
-        calls(metricFamilies);
-        node(metricFamilies);
+    /** Collects the metrics, omitting those of sequences that the user may not monitor. */
+    MetricFamilies collect(Actor actor) {
+        MetricFamilies families = new MetricFamilies();
+        families.info(Metric.NODE_INFO, clusterId, view.nodeId(), ServerVersion.current());
+        calls(families);
+        node(families);
         for (GroupReplica replica : view.replicas()) {
             String group = Integer.toString(replica.group());
-            counted(metricFamilies, group, replica.meters());
-            raft(metricFamilies, group, replica);
-            held(metricFamilies, group, replica);
+            groupMeters(families, group, replica.meters());
+            raft(families, group, replica);
+            groupState(families, group, replica);
         }
-        sequences(metricFamilies, actor);
-        memory(metricFamilies, actor);
-        return metricFamilies;
+        sequences(families, actor);
+        memory(families, actor);
+        return families;
     }
 
-    private void calls(MetricFamilies metricFamilies) {
+    private void calls(MetricFamilies families) {
         for (CallKind kind : CallKind.values()) {
             for (CallOutcome outcome : CallOutcome.values()) {
-                metricFamilies.count(
+                families.count(
                         Metric.CALLS_TOTAL,
                         meters.calls(kind, outcome),
                         kind.label(),
                         outcome.label());
             }
             List<DurationHistogram> durations = List.of(meters.durationHistogram(kind));
-            metricFamilies.durations(Metric.CALL_DURATION_SECONDS, durations, kind.label());
+            families.durations(Metric.CALL_DURATION_SECONDS, durations, kind.label());
         }
-        metricFamilies.count(Metric.SLOW_CALLS_TOTAL, meters.slowCalls().count());
-        metricFamilies.count(Metric.LOGINS_TOTAL, meters.logins(), "ok");
-        metricFamilies.count(Metric.LOGINS_TOTAL, meters.refusedLogins(), "refused");
+        families.count(Metric.SLOW_CALLS_TOTAL, meters.slowCalls().count());
+        families.count(Metric.LOGINS_TOTAL, meters.logins(), "ok");
+        families.count(Metric.LOGINS_TOTAL, meters.refusedLogins(), "refused");
     }
 
-    private void node(MetricFamilies metricFamilies) {
-        metricFamilies.gauge(Metric.CONNECTIONS, connections.getAsInt());
+    private void node(MetricFamilies families) {
+        families.gauge(Metric.CONNECTIONS, connections.getAsInt());
         List<DurationHistogram> syncs = meters.groups().stream().map(GroupMeters::syncs).toList();
-        metricFamilies.durations(Metric.FSYNC_DURATION_SECONDS, syncs);
+        families.durations(Metric.FSYNC_DURATION_SECONDS, syncs);
         try {
             FileStore disk = Files.getFileStore(view.config().data());
-            metricFamilies.gauge(Metric.DISK_FREE_BYTES, disk.getUsableSpace());
-            metricFamilies.gauge(Metric.DISK_SIZE_BYTES, disk.getTotalSpace());
+            families.gauge(Metric.DISK_FREE_BYTES, disk.getUsableSpace());
+            families.gauge(Metric.DISK_SIZE_BYTES, disk.getTotalSpace());
         } catch (IOException e) {
             LOG.debug("cannot read the disk usage", e);
         }
         long ends = certificateEnds.getAsLong();
         if (ends != 0) {
-            metricFamilies.gauge(Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, ends);
+            families.gauge(Metric.CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS, ends);
         }
     }
 
-    private static void counted(MetricFamilies metricFamilies, String group, GroupMeters meters) {
-        metricFamilies.count(Metric.NUMBERS_TOTAL, meters.numbers(), group);
-        metricFamilies.sizes(Metric.BATCH_CALLS, meters.batches(), group);
-        metricFamilies.durations(Metric.COMMIT_DURATION_SECONDS, List.of(meters.commits()), group);
-        metricFamilies.count(Metric.LEADER_CHANGES_TOTAL, meters.leaderChanges(), group);
+    private static void groupMeters(MetricFamilies families, String group, GroupMeters meters) {
+        families.count(Metric.NUMBERS_TOTAL, meters.numbers(), group);
+        families.sizes(Metric.BATCH_CALLS, meters.batches(), group);
+        families.durations(Metric.COMMIT_DURATION_SECONDS, List.of(meters.commits()), group);
+        families.count(Metric.LEADER_CHANGES_TOTAL, meters.leaderChanges(), group);
         GroupMeters.Snapshots snapshots = meters.snapshots();
-        metricFamilies.count(Metric.SNAPSHOTS_TOTAL, snapshots.count(), group);
-        metricFamilies.gauge(Metric.SNAPSHOT_SIZE_BYTES, snapshots.bytes(), group);
-        metricFamilies.gauge(Metric.SNAPSHOT_DURATION_SECONDS, snapshots.nanos() / NANOS, group);
-        metricFamilies.gauge(Metric.SNAPSHOT_PAUSE_SECONDS, snapshots.pauseNanos() / NANOS, group);
+        families.count(Metric.SNAPSHOTS_TOTAL, snapshots.count(), group);
+        families.gauge(Metric.SNAPSHOT_SIZE_BYTES, snapshots.bytes(), group);
+        families.gauge(Metric.SNAPSHOT_DURATION_SECONDS, snapshots.nanos() / NANOS, group);
+        families.gauge(Metric.SNAPSHOT_PAUSE_SECONDS, snapshots.pauseNanos() / NANOS, group);
     }
 
-    private void raft(MetricFamilies metricFamilies, String group, GroupReplica replica) {
-        metricFamilies.gauge(Metric.QUEUE_CALLS, replica.waiting(), group);
-        metricFamilies.gauge(Metric.GROUP_LEADER, replica.leading(), group);
-        metricFamilies.gauge(Metric.GROUP_HAS_LEADER, !replica.leader().isEmpty(), group);
-        metricFamilies.gauge(Metric.GROUP_TERM, replica.term(), group);
+    private void raft(MetricFamilies families, String group, GroupReplica replica) {
+        families.gauge(Metric.QUEUE_CALLS, replica.waiting(), group);
+        families.gauge(Metric.GROUP_LEADER, replica.leading(), group);
+        families.gauge(Metric.GROUP_HAS_LEADER, !replica.leader().isEmpty(), group);
+        families.gauge(Metric.GROUP_TERM, replica.term(), group);
         Set<String> heard = replica.heard();
         if (heard != null) {
             Set<String> others = new LinkedHashSet<>(replica.members());
             others.addAll(replica.learners());
             others.remove(view.nodeId());
             for (String node : others) {
-                metricFamilies.gauge(Metric.MEMBER_UP, heard.contains(node), group, node);
+                families.gauge(Metric.MEMBER_UP, heard.contains(node), group, node);
                 long behind = replica.behind(node);
                 if (behind >= 0) {
-                    metricFamilies.gauge(Metric.MEMBER_LAG_ENTRIES, behind, group, node);
+                    families.gauge(Metric.MEMBER_LAG_ENTRIES, behind, group, node);
                 }
             }
         }
     }
 
-    private static void held(MetricFamilies metricFamilies, String group, GroupReplica replica) {
-        metricFamilies.gauge(Metric.GROUP_APPLIED_ENTRIES, replica.state().appliedEntries(), group);
+    private static void groupState(MetricFamilies families, String group, GroupReplica replica) {
+        families.gauge(Metric.GROUP_APPLIED_ENTRIES, replica.state().appliedEntries(), group);
         GroupSize size = replica.lastKnown(GroupState::size);
-        metricFamilies.gauge(Metric.SEQUENCES, size.sequences(), group);
-        metricFamilies.gauge(Metric.CLIENTS, size.clients(), group);
-        metricFamilies.gauge(Metric.ANSWERS_KEPT, size.answers(), group);
-        metricFamilies.gauge(Metric.LOG_SIZE_BYTES, replica.logBytes(), group);
+        families.gauge(Metric.SEQUENCES, size.sequences(), group);
+        families.gauge(Metric.CLIENTS, size.clients(), group);
+        families.gauge(Metric.ANSWERS_KEPT, size.answers(), group);
+        families.gauge(Metric.LOG_SIZE_BYTES, replica.logBytes(), group);
     }
 
-    private void memory(MetricFamilies metricFamilies, Actor actor) {
+    private void memory(MetricFamilies families, Actor actor) {
         MemoryReport memory = view.memory();
-        metricFamilies.gauge(Metric.MEMORY_BUDGET_BYTES, memory.budgetBytes());
+        families.gauge(Metric.MEMORY_BUDGET_BYTES, memory.budgetBytes());
         memory.usage()
                 .byKind()
                 .forEach(
                         (kind, bytes) ->
-                                metricFamilies.gauge(
+                                families.gauge(
                                         Metric.MEMORY_USED_BYTES,
                                         bytes.longValue(),
                                         MemoryReport.label(kind)));
         memory.ratios()
                 .forEach(
                         (limit, ratio) ->
-                                metricFamilies.gauge(
+                                families.gauge(
                                         Metric.MEMORY_USED_RATIO,
                                         ratio.doubleValue(),
                                         limit.label()));
         for (SequenceMemory found : memory.largest()) {
             SequenceInfo info = found.sequence();
             if (actor.mayMonitor(info)) {
-                metricFamilies.gauge(
+                families.gauge(
                         Metric.SEQUENCE_MEMORY_BYTES, found.bytes(), info.schema(), info.name());
             }
         }
     }
 
-    private void sequences(MetricFamilies metricFamilies, Actor actor) {
+    private void sequences(MetricFamilies families, Actor actor) {
         NotableSequences found =
                 NotableSequences.of(
                         view.replicas().stream().map(GroupReplica::notableSequences).toList());
@@ -176,14 +175,14 @@ record MetricsCollector(
         for (SequenceInfo info : all) {
             if (actor.mayMonitor(info)) {
                 String[] labels = {info.schema(), info.name()};
-                metricFamilies.gauge(
+                families.gauge(
                         Metric.SEQUENCE_NUMBERS_PER_SECOND,
                         (double) info.drawnLastHour() / TimeUnit.HOURS.toSeconds(1),
                         labels);
-                metricFamilies.gauge(Metric.SEQUENCE_USED_RATIO, info.usedRatio(), labels);
+                families.gauge(Metric.SEQUENCE_USED_RATIO, info.usedRatio(), labels);
                 Long left = info.secondsLeftByDay();
                 if (left != null) {
-                    metricFamilies.gauge(Metric.SEQUENCE_END_SECONDS, left, labels);
+                    families.gauge(Metric.SEQUENCE_END_SECONDS, left, labels);
                 }
             }
         }

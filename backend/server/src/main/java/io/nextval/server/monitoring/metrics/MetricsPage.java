@@ -35,9 +35,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * {@code /metrics}: OpenMetrics or Prometheus' text, as the client asks. Opened and closed by the
- * node; asked on the event loop of the HTTP port, and answered on a thread that is there only while
- * somebody asks.
+ * Serves {@code /metrics} in OpenMetrics or the Prometheus text format, as the client requests.
+ * Called on the HTTP port's event loop; builds the reply on a thread that exists only while there
+ * are scrapes. The node opens and closes it.
  */
 public final class MetricsPage implements AutoCloseable {
     /** Those of the JVM, which all nodes in it share. Made when the first is asked. */
@@ -90,13 +90,13 @@ public final class MetricsPage implements AutoCloseable {
 
     private HttpReply write(AuthorizedRequest request) {
         List<MetricSnapshot> all =
-                new ArrayList<>(metricsCollector.metricFamilies(actor(request.user())).snapshots());
+                new ArrayList<>(metricsCollector.collect(actor(request.user())).snapshots());
         Jvm.REGISTRY.scrape().forEach(all::add);
         ExpositionFormatWriter writer =
                 ExpositionFormats.init().findWriter(withoutProtobuf(request.header("accept")));
-        boolean packed = request.header("accept-encoding").contains("gzip");
+        boolean gzip = request.header("accept-encoding").contains("gzip");
         ByteArrayOutputStream body = new ByteArrayOutputStream(1 << 16);
-        try (OutputStream out = packed ? new GZIPOutputStream(body) : body) {
+        try (OutputStream out = gzip ? new GZIPOutputStream(body) : body) {
             writer.write(out, new MetricSnapshots(all));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the metrics to a buffer", e);
@@ -105,7 +105,7 @@ public final class MetricsPage implements AutoCloseable {
                 200,
                 writer.getContentType(),
                 body.toByteArray(),
-                packed ? Map.of("content-encoding", "gzip") : Map.of());
+                gzip ? Map.of("content-encoding", "gzip") : Map.of());
     }
 
     /** The library would choose protobuf, for which the distribution has no classes. */
@@ -116,11 +116,11 @@ public final class MetricsPage implements AutoCloseable {
     }
 
     /** A user who was dropped a moment ago may nothing. */
-    private Actor actor(SessionUser asking) {
-        if (!asking.loggedIn()) {
+    private Actor actor(SessionUser user) {
+        if (!user.loggedIn()) {
             return Actor.ANYBODY;
         }
-        return Actor.of(asking.userId(), view.user(asking.userId()));
+        return Actor.of(user.userId(), view.user(user.userId()));
     }
 
     @Override

@@ -1,10 +1,10 @@
 /**
- * What a node shows to Prometheus at {@code /metrics}. {@code Metric} has a row for each figure,
- * and {@code docs/metrics.md} is made from it; {@code MetricsPage} answers.
+ * Exports a node's metrics to Prometheus. {@code Metric} defines them and is the source of the
+ * table in {@code docs/metrics.md}; {@code MetricsPage} serves {@code /metrics}.
  *
- * <p>The figures are counted and timed in {@code observe}, by the threads that do the work. Here
- * they are only read, and written in the formats of the official client library, which no class of
- * another package uses. None of it is loaded before somebody asks.
+ * <p>The threads that do the work record the values in {@code monitoring.instruments}. This package
+ * only reads them and formats them with the official client library. No other package uses that
+ * library, and it is not loaded before the first scrape.
  */
 @NullMarked
 package io.nextval.server.monitoring.metrics;

@@ -15,8 +15,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notes who leads a group from now on, and which nodes come to the cluster and leave it: it looks
- * once a second at what this node knows anyway.
+ * Records leader changes and nodes that join or leave, by polling this node's view of the cluster
+ * once a second. Nodes deduplicate these events by their text, so the wording must be the same in
+ * all versions.
  */
 final class EventWatch {
     private static final Logger LOG = LoggerFactory.getLogger(EventWatch.class);

@@ -8,19 +8,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The sequences that somebody should do something about: in use, and soon without numbers. */
+/**
+ * Selects the sequences that are in use and will soon be exhausted, for the web page. Stateless.
+ */
 final class ExhaustionList {
     private static final int ROWS_MAX = 5;
 
-    /** Before, a busy day may be all there is to go by. */
-    private static final double USED = 0.5;
+    /** Below this used fraction, a single busy day could distort the estimate. */
+    private static final double USED_RATIO_MIN = 0.5;
 
-    /** Time enough to change a column in a database. */
-    private static final long SECONDS = TimeUnit.DAYS.toSeconds(30);
+    /** Enough notice to widen a database column. */
+    private static final long WARNING_SECONDS = TimeUnit.DAYS.toSeconds(30);
 
     private ExhaustionList() {}
 
-    /** Those that end first, the next one first. */
+    /** Returns the sequences closest to exhaustion, the closest first. */
     static List<Row> of(List<Row> all) {
         return all.stream()
                 .filter(row -> isNear(row.info()))
@@ -29,9 +31,11 @@ final class ExhaustionList {
                 .toList();
     }
 
-    /** One that was meant to end, and did, is not drawn from any more. */
+    /** Ignores idle sequences, such as one that was exhausted on purpose. */
     private static boolean isNear(SequenceInfo info) {
-        return info.drawnLastDay() > 0 && info.usedRatio() >= USED && secondsLeft(info) < SECONDS;
+        return info.drawnLastDay() > 0
+                && info.usedRatio() >= USED_RATIO_MIN
+                && secondsLeft(info) < WARNING_SECONDS;
     }
 
     private static long secondsLeft(SequenceInfo info) {
@@ -41,7 +45,7 @@ final class ExhaustionList {
                 byHour == null ? Long.MAX_VALUE : byHour, byDay == null ? Long.MAX_VALUE : byDay);
     }
 
-    /** What is the matter, in words for people. */
+    /** Returns the warning to display. */
     static String text(SequenceInfo info) {
         String name = "sequence " + info.schema() + '.' + info.name();
         return info.numbersLeft().signum() == 0

@@ -1,11 +1,12 @@
 /**
- * The web page at the HTTP port: how the cluster is, what its sequences do, what happened lately.
+ * The status page on the HTTP port, which shows the cluster's health, its sequences and recent
+ * events.
  *
- * <p>{@code Page} hangs it into the port. Its files, in {@code src/main/resources}, are plain HTML,
- * CSS and one script, which asks for data as JSON once a second: {@code ClusterData} writes what
- * {@code figures} gathers, {@code SequenceData} one page of the sequences out of a {@code
- * SequenceIndex}, which is kept only while somebody looks. {@code EventWatch} notes elections and
- * who comes and goes, {@code ClusterStatusCollector} brings the notes of all nodes together.
+ * <p>{@code Page} registers it with the port. The files in {@code src/main/resources} are plain
+ * HTML, CSS and one script, which polls for JSON once a second. {@code ClusterData} writes the
+ * report of {@code ClusterStatusCollector}. {@code SequenceData} writes one page of sequences from
+ * a {@code SequenceIndex}, which is kept only while the page is in use. {@code EventWatch} records
+ * elections and membership changes, which the collector merges across nodes.
  */
 @NullMarked
 package io.nextval.server.monitoring.page;

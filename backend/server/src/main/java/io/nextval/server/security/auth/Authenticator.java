@@ -29,13 +29,13 @@ public final class Authenticator {
     private static final int SALT_BYTES = 16;
 
     private final Auth auth;
-    private final LoginUsers accounts;
+    private final LoginUsers users;
     private final FailedLogins failedLogins = new FailedLogins();
     private final byte[] ownSecret = new byte[32];
 
-    public Authenticator(SecurityConfig config, LoginUsers accounts) {
+    public Authenticator(SecurityConfig config, LoginUsers users) {
         this.auth = config.auth();
-        this.accounts = accounts;
+        this.users = users;
         new SecureRandom().nextBytes(ownSecret);
     }
 
@@ -61,27 +61,27 @@ public final class Authenticator {
         if (user.isEmpty()) {
             return CompletableFuture.completedFuture(SessionUser.nobody(user));
         }
-        if (!accounts.ready()) {
+        if (!users.ready()) {
             return CompletableFuture.failedFuture(starting());
         }
-        LoginUser known = find(accounts.known(), user);
+        LoginUser known = find(users.known(), user);
         if (known != null) {
             return CompletableFuture.completedFuture(sessionUser(known, user));
         }
-        return accounts.now()
+        return users.now()
                 .thenApply(now -> admitted(sessionUser(find(now, user), user)))
                 .exceptionallyCompose(unanswered -> CompletableFuture.failedFuture(unsure(user)));
     }
 
     private SessionUser admitted(SessionUser user) {
-        accounts.loginSucceeded();
+        users.loginSucceeded();
         return user;
     }
 
-    private static SessionUser sessionUser(@Nullable LoginUser account, String user) {
-        return account == null
+    private static SessionUser sessionUser(@Nullable LoginUser loginUser, String user) {
+        return loginUser == null
                 ? SessionUser.nobody(user)
-                : new SessionUser(account.id(), account.name());
+                : new SessionUser(loginUser.id(), loginUser.name());
     }
 
     private static LoginException unsure(String user) {
@@ -110,19 +110,19 @@ public final class Authenticator {
                                     + user
                                     + "\""));
         }
-        if (!accounts.ready()) {
+        if (!users.ready()) {
             return CompletableFuture.failedFuture(starting());
         }
-        return accounts.nowOrKnown()
+        return users.nowOrKnown()
                 .thenCompose(
                         now -> {
-                            LoginUser account = find(now, name);
-                            return account == null
+                            LoginUser loginUser = find(now, name);
+                            return loginUser == null
                                     ? refused(
                                             LoginException.refused(
                                                     "role \"" + name + "\" does not exist"))
                                     : CompletableFuture.completedFuture(
-                                            admitted(sessionUser(account, name)));
+                                            admitted(sessionUser(loginUser, name)));
                         });
     }
 
@@ -145,24 +145,24 @@ public final class Authenticator {
                     "this server requires a user name and a password",
                     "this server wants a user and a password");
         }
-        if (!accounts.ready()) {
+        if (!users.ready()) {
             throw starting();
         }
         return new Login(this, connection, user);
     }
 
-    LoginUsers accounts() {
-        return accounts;
+    LoginUsers users() {
+        return users;
     }
 
     FailedLogins failedLogins() {
         return failedLogins;
     }
 
-    static @Nullable LoginUser find(List<LoginUser> accounts, String user) {
-        for (LoginUser account : accounts) {
-            if (account.name().equals(user)) {
-                return account;
+    static @Nullable LoginUser find(List<LoginUser> users, String user) {
+        for (LoginUser loginUser : users) {
+            if (loginUser.name().equals(user)) {
+                return loginUser;
             }
         }
         return null;
@@ -184,10 +184,10 @@ public final class Authenticator {
     private static int iterations(List<LoginUser> among, long name) {
         String chosen = null;
         long highest = Long.MIN_VALUE;
-        for (LoginUser account : among) {
-            long rank = mixed(name ^ account.id());
-            if (account.verifier() != null && rank >= highest) {
-                chosen = account.verifier();
+        for (LoginUser loginUser : among) {
+            long rank = mixed(name ^ loginUser.id());
+            if (loginUser.verifier() != null && rank >= highest) {
+                chosen = loginUser.verifier();
                 highest = rank;
             }
         }
@@ -205,12 +205,12 @@ public final class Authenticator {
     private byte[] secret(List<LoginUser> among) {
         Verifier oldest = null;
         long id = Long.MAX_VALUE;
-        for (LoginUser account : among) {
-            String text = account.verifier();
-            Verifier verifier = text == null || account.id() > id ? null : Verifier.parse(text);
+        for (LoginUser loginUser : among) {
+            String text = loginUser.verifier();
+            Verifier verifier = text == null || loginUser.id() > id ? null : Verifier.parse(text);
             if (verifier != null) {
                 oldest = verifier;
-                id = account.id();
+                id = loginUser.id();
             }
         }
         return oldest == null

@@ -8,47 +8,49 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Answers many who ask at about the same time by one look, since each look costs the log an entry:
- * so guessing passwords does not cost those who draw numbers a write to the disk for each guess.
+ * Serves concurrent callers from one read. Each read costs a log entry, so without coalescing every
+ * password guess would cost an fsync. Thread-safe.
  *
- * <p>Every answer is of a look that began after its question. A question that comes alone is
- * answered at once; one that comes soon after another look had begun waits with all others for the
- * next, at most {@link #PAUSE_MILLIS}. A login that succeeds ends the pause, so that clients who
- * connect for each request do not wait, and failed logins alone cause five looks a second at most.
- * Any thread.
+ * <p>Every caller gets the result of a read that started after its call. An isolated call starts a
+ * read at once. A call that arrives soon after a read started waits, at most {@link #PAUSE_MILLIS},
+ * and shares the next read with all other such calls. A successful login ends the pause, so clients
+ * that connect for every request do not wait, while failed logins alone cause at most five reads
+ * per second.
  */
 public final class CoalescedRead<T> {
     static final long PAUSE_MILLIS = 200;
 
-    private final Supplier<CompletableFuture<T>> look;
-    private final Executor later;
+    private final Supplier<CompletableFuture<T>> read;
+    private final Executor afterPause;
     private @Nullable CompletableFuture<T> next;
     private boolean pausing;
 
-    /** Counts the pauses, so that the timer of one that ended early does not end the next. */
+    /**
+     * Numbers the pauses, so that the timer of a pause that ended early cannot end the next one.
+     */
     private long pause;
 
     /**
-     * @param look begins a look; does not block
+     * @param read starts a read without blocking
      */
-    public CoalescedRead(Supplier<CompletableFuture<T>> look) {
+    public CoalescedRead(Supplier<CompletableFuture<T>> read) {
         this(
-                look,
+                read,
                 CompletableFuture.delayedExecutor(
                         PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
     }
 
     /**
-     * @param later runs what it gets when the pause between two looks is over
+     * @param afterPause runs a task after the pause between two reads
      */
-    CoalescedRead(Supplier<CompletableFuture<T>> look, Executor later) {
-        this.look = look;
-        this.later = later;
+    CoalescedRead(Supplier<CompletableFuture<T>> read, Executor afterPause) {
+        this.read = read;
+        this.afterPause = afterPause;
     }
 
-    /** What a look sees that begins from now on. */
+    /** Returns the result of a read that starts after this call. */
     public CompletableFuture<T> now() {
-        long begun;
+        long started;
         synchronized (this) {
             if (pausing) {
                 if (next == null) {
@@ -57,13 +59,13 @@ public final class CoalescedRead<T> {
                 return next;
             }
             pausing = true;
-            begun = ++pause;
+            started = ++pause;
         }
-        later.execute(() -> end(begun));
-        return look.get();
+        afterPause.execute(() -> end(started));
+        return read.get();
     }
 
-    /** Ends the current pause: the last look served a login that succeeded. */
+    /** Ends the current pause, because the last read served a successful login. */
     public void endPause() {
         long current;
         synchronized (this) {
@@ -73,26 +75,26 @@ public final class CoalescedRead<T> {
     }
 
     private void end(long which) {
-        CompletableFuture<T> awaited;
+        CompletableFuture<T> waiting;
         synchronized (this) {
             if (which != pause) {
                 return;
             }
             pause++;
-            awaited = next;
+            waiting = next;
             next = null;
-            pausing = awaited != null;
+            pausing = waiting != null;
         }
-        if (awaited != null) {
-            later.execute(() -> end(which + 1));
+        if (waiting != null) {
+            afterPause.execute(() -> end(which + 1));
             var unused =
-                    look.get()
+                    read.get()
                             .whenComplete(
-                                    (seen, failure) -> {
+                                    (result, failure) -> {
                                         if (failure == null) {
-                                            awaited.complete(seen);
+                                            waiting.complete(result);
                                         } else {
-                                            awaited.completeExceptionally(failure);
+                                            waiting.completeExceptionally(failure);
                                         }
                                     });
         }

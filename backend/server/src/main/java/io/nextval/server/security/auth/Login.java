@@ -17,7 +17,7 @@ public final class Login {
     private final LoginConnection connection;
     private final String user;
     private @Nullable ScramServer exchange;
-    private @Nullable LoginUser account;
+    private @Nullable LoginUser loginUser;
 
     Login(Authenticator authenticator, LoginConnection connection, String user) {
         this.authenticator = authenticator;
@@ -62,24 +62,21 @@ public final class Login {
         } catch (LoginException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return authenticator
-                .accounts()
-                .nowOrKnown()
-                .thenCompose(accounts -> challenge(started, accounts));
+        return authenticator.users().nowOrKnown().thenCompose(users -> challenge(started, users));
     }
 
-    private CompletableFuture<String> challenge(ScramServer started, List<LoginUser> accounts) {
-        if (accounts.isEmpty()) {
+    private CompletableFuture<String> challenge(ScramServer started, List<LoginUser> users) {
+        if (users.isEmpty()) {
             return CompletableFuture.failedFuture(
                     LoginException.starting(
                             "the cluster has no users yet: it has not finished bootstrapping"));
         }
-        LoginUser found = Authenticator.find(accounts, user);
+        LoginUser found = Authenticator.find(users, user);
         // The mock is made for everybody, so that the time tells nothing.
-        Verifier mock = authenticator.mock(accounts, user);
+        Verifier mock = authenticator.mock(users, user);
         String text = found == null ? null : found.verifier();
         Verifier real = text == null ? null : Verifier.parse(text);
-        account = real == null ? null : found;
+        loginUser = real == null ? null : found;
         exchange = started;
         return CompletableFuture.completedFuture(started.challenge(real == null ? mock : real));
     }
@@ -96,14 +93,14 @@ public final class Login {
         }
         exchange = null;
         String last = running.prove(data);
-        LoginUser known = account;
+        LoginUser known = loginUser;
         if (last == null || known == null) {
             authenticator.failedLogins().failed(connection.network(), user, nowNanos);
             throw LoginException.wrong(
                     user, known == null ? "no such user, or no password" : "wrong password");
         }
         authenticator.failedLogins().succeeded(connection.network(), user);
-        authenticator.accounts().loginSucceeded();
+        authenticator.users().loginSucceeded();
         return new Success(new SessionUser(known.id(), known.name()), last, running.password());
     }
 }

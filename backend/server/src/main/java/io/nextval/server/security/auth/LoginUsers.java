@@ -3,28 +3,28 @@ package io.nextval.server.security.auth;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The users of the cluster. Any thread; never blocks. */
+/** The cluster's users, as the {@link Authenticator} reads them. Thread-safe and non-blocking. */
 public interface LoginUsers {
 
-    /** The users as this node knows them; they may be old. */
+    /** Returns this node's local copy, which may be stale. */
     List<LoginUser> known();
 
     /**
-     * The users as they are now: a change that was acknowledged anywhere is in it. Fails while
-     * nobody can say.
+     * Returns the current users, including every acknowledged change. Fails while the catalog is
+     * unavailable.
      */
     CompletableFuture<List<LoginUser>> now();
 
-    /** The same; but while nobody can say, those that this node knows. Never fails. */
+    /** Returns {@link #now}, or {@link #known} while the catalog is unavailable. Never fails. */
     default CompletableFuture<List<LoginUser>> nowOrKnown() {
         return now().exceptionally(unanswered -> known());
     }
 
     /**
-     * A login that asked for {@link #now} has succeeded, so the next one need not be slowed down.
+     * Reports that a login which used {@link #now} succeeded, so the next one need not be delayed.
      */
     default void loginSucceeded() {}
 
-    /** False while this node has not joined its cluster, and so knows no users. */
+    /** Returns false until this node has joined its cluster and has users to read. */
     boolean ready();
 }

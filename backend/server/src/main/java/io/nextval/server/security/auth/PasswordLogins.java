@@ -72,12 +72,12 @@ public final class PasswordLogins implements AutoCloseable {
 
     /** The user, if this password was right lately and still is; else null. */
     public @Nullable SessionUser remembered(String user, String password) {
-        LoginUser account = Authenticator.find(authenticator.accounts().known(), user);
-        String verifier = account == null ? null : account.verifier();
-        if (account == null || verifier == null) {
+        LoginUser loginUser = Authenticator.find(authenticator.users().known(), user);
+        String verifier = loginUser == null ? null : loginUser.verifier();
+        if (loginUser == null || verifier == null) {
             return null;
         }
-        String hash = hash(account.id(), verifier, password);
+        String hash = hash(loginUser.id(), verifier, password);
         synchronized (remembered) {
             Long end = remembered.get(hash);
             if (end == null || end - System.nanoTime() < 0) {
@@ -85,7 +85,7 @@ public final class PasswordLogins implements AutoCloseable {
                 return null;
             }
         }
-        return new SessionUser(account.id(), account.name());
+        return new SessionUser(loginUser.id(), loginUser.name());
     }
 
     private String hash(long userId, String verifier, String password) {
@@ -101,7 +101,7 @@ public final class PasswordLogins implements AutoCloseable {
     public CompletableFuture<SessionUser> check(
             LoginConnection connection, String user, String password) {
         String network = connection.network();
-        if (!authenticator.accounts().ready()) {
+        if (!authenticator.users().ready()) {
             return CompletableFuture.failedFuture(
                     LoginException.starting(
                             "the node is starting and has not loaded the users yet"));
@@ -110,9 +110,9 @@ public final class PasswordLogins implements AutoCloseable {
         }
         CompletableFuture<SessionUser> told =
                 authenticator
-                        .accounts()
+                        .users()
                         .nowOrKnown()
-                        .thenCompose(accounts -> compared(accounts, network, user, password));
+                        .thenCompose(users -> compared(users, network, user, password));
         return told.whenComplete((done, problem) -> leave(network));
     }
 
@@ -133,10 +133,10 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private CompletableFuture<SessionUser> compared(
-            List<LoginUser> accounts, String network, String user, String password) {
+            List<LoginUser> users, String network, String user, String password) {
         CompletableFuture<SessionUser> result = new CompletableFuture<>();
         try {
-            thread.execute(() -> compare(accounts, network, user, password, result));
+            thread.execute(() -> compare(users, network, user, password, result));
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(busy());
         }
@@ -144,18 +144,18 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private void compare(
-            List<LoginUser> accounts,
+            List<LoginUser> users,
             String network,
             String user,
             String password,
             CompletableFuture<SessionUser> result) {
         try {
-            SessionUser found = compare(accounts, user, password);
+            SessionUser found = compare(users, user, password);
             if (found == null) {
                 refuseLater(result, network, user);
             } else {
                 authenticator.failedLogins().succeeded(network, user);
-                authenticator.accounts().loginSucceeded();
+                authenticator.users().loginSucceeded();
                 result.complete(found);
             }
         } catch (RuntimeException e) {
@@ -173,20 +173,20 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     /** Takes as long for a user that does not exist. */
-    private @Nullable SessionUser compare(List<LoginUser> accounts, String user, String password) {
-        LoginUser account = Authenticator.find(accounts, user);
-        Verifier mock = authenticator.mock(accounts, user);
-        String text = account == null ? null : account.verifier();
+    private @Nullable SessionUser compare(List<LoginUser> users, String user, String password) {
+        LoginUser loginUser = Authenticator.find(users, user);
+        Verifier mock = authenticator.mock(users, user);
+        String text = loginUser == null ? null : loginUser.verifier();
         Verifier real = text == null ? null : Verifier.parse(text);
         boolean right = fits(real == null ? mock : real, password);
-        if (!right || account == null || text == null || real == null) {
+        if (!right || loginUser == null || text == null || real == null) {
             return null;
         }
         synchronized (remembered) {
             remembered.put(
-                    hash(account.id(), text, password), System.nanoTime() + REMEMBERED_NANOS);
+                    hash(loginUser.id(), text, password), System.nanoTime() + REMEMBERED_NANOS);
         }
-        return new SessionUser(account.id(), account.name());
+        return new SessionUser(loginUser.id(), loginUser.name());
     }
 
     private static boolean fits(Verifier verifier, String password) {

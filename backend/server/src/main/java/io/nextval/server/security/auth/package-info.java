@@ -1,14 +1,14 @@
 /**
- * Who a connection acts for. {@code Authenticator} follows the setting {@code auth}: it takes what
- * is known of a connection and a user's name, and gives a {@code SessionUser} or, for
- * SCRAM-SHA-256, the {@code Login} that leads to one. It knows no sockets and no frames.
+ * Authenticates clients, independently of sockets and wire protocols. Given a connection's
+ * properties and a user name, {@code Authenticator} applies the {@code auth} setting and returns a
+ * {@code SessionUser} or, for SCRAM-SHA-256, the {@code Login} that leads to one.
  *
- * <p>Whoever guesses must learn nothing: a user that does not exist is challenged like any other,
- * and both fail in the same words. {@code FailedLogins} makes those who fail often wait; the right
- * password never waits, or anybody could lock others out.
+ * <p>Guessing must reveal nothing: an unknown user is challenged like any other and fails with the
+ * same message. {@code FailedLogins} delays repeated failures. A correct password is never delayed,
+ * because an attacker could otherwise lock others out.
  *
- * <p>A {@code Verifier} is a secret, since whoever has it can pretend to be the server: it is in no
- * message and no log.
+ * <p>A {@code Verifier} is a secret, because it allows impersonating the server. It must not appear
+ * in any message or log.
  */
 @NullMarked
 package io.nextval.server.security.auth;

@@ -20,34 +20,35 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The contexts of the files as they are now. A thread of its own looks at the files once a second
- * and reads them when they have changed, so that a connection waits neither for a disk nor for a
- * mount that hangs. If what is there cannot be used, for example while only one file of a pair has
- * been replaced, the contexts stay as they were and the files are tried again. Any thread.
+ * Keeps the {@link TlsContexts} in step with the PEM files. A dedicated thread polls the files once
+ * a second and reloads them when they change, so that no connection waits for a slow disk or a hung
+ * mount. If the files are unusable, for example while only one of a pair has been replaced, the
+ * current contexts remain and the reload is retried. Thread-safe.
  */
 final class CertificateReloader implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateReloader.class);
-    private static final long LOOK_MILLIS = 1_000;
+    private static final long POLL_MILLIS = 1_000;
 
     private final TlsContexts.Files files;
-    private final ScheduledExecutorService looking =
+    private final ScheduledExecutorService poller =
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tls-files", true));
     private volatile TlsContexts current;
 
-    /** What {@code current} was made of, and what was last found unusable; the thread's own. */
+    /** The file attributes that {@code current} was loaded from. Polling thread only. */
     private List<String> stamps;
 
-    private @Nullable List<String> unusable;
+    /** The attributes of the files that last failed to load. Polling thread only. */
+    private @Nullable List<String> rejectedStamps;
 
-    /** Reads the files for the first time. */
+    /** Loads the files and starts polling. */
     CertificateReloader(TlsContexts.Files files) throws TlsException {
         this.files = files;
         this.stamps = stamps();
         this.current = TlsContexts.load(files);
         warnIfReadable(files.key());
         var unused =
-                looking.scheduleWithFixedDelay(
-                        this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                poller.scheduleWithFixedDelay(
+                        this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     PeerHosts hosts() {
@@ -60,10 +61,10 @@ final class CertificateReloader implements AutoCloseable {
 
     @Override
     public void close() {
-        looking.shutdownNow();
+        poller.shutdownNow();
     }
 
-    private void look() {
+    private void poll() {
         List<String> found = stamps();
         if (found.equals(stamps)) {
             return;
@@ -71,24 +72,24 @@ final class CertificateReloader implements AutoCloseable {
         try {
             TlsContexts read = TlsContexts.load(files);
             if (!found.equals(stamps())) {
-                return; // being written right now: the next look sees the rest
+                return; // changed during the read; retry at the next poll
             }
             current = read;
             stamps = found;
-            unusable = null;
+            rejectedStamps = null;
             LOG.info(
                     "loaded a new certificate for new connections: {}, valid until {}",
                     read.certificate().getSubjectX500Principal(),
                     read.certificate().getNotAfter().toInstant());
         } catch (TlsException | RuntimeException e) {
-            if (!found.equals(unusable)) {
+            if (!found.equals(rejectedStamps)) {
                 LOG.error(
                         "keeping the current certificate, valid until {}, because the new"
                                 + " TLS files cannot be used: {}",
                         current.certificate().getNotAfter().toInstant(),
                         e.getMessage());
             }
-            unusable = found;
+            rejectedStamps = found;
         }
     }
 

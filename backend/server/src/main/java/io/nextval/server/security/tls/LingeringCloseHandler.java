@@ -10,14 +10,15 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the alert of a handshake that failed arrive: closing on top of bytes that the other side
- * still sends would reset the connection, and the reason might be lost with it.
+ * Delays closing a connection after a failed TLS handshake, so that the alert reaches the peer.
+ * Closing a socket with unread input resets the connection, which can discard the alert. Confined
+ * to the connection's event loop.
  */
 final class LingeringCloseHandler extends ChannelDuplexHandler {
     static final long LINGER_MILLIS = 500;
 
     private final SslHandler tls;
-    private boolean ending;
+    private boolean closing;
 
     LingeringCloseHandler(SslHandler tls) {
         this.tls = tls;
@@ -26,11 +27,11 @@ final class LingeringCloseHandler extends ChannelDuplexHandler {
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
         boolean failed = tls.handshakeFuture().isDone() && !tls.handshakeFuture().isSuccess();
-        if (ending || !failed || !(context.channel() instanceof SocketChannel socket)) {
+        if (closing || !failed || !(context.channel() instanceof SocketChannel socket)) {
             var unused = context.close(promise);
             return;
         }
-        ending = true;
+        closing = true;
         var unused = socket.shutdownOutput().addListener(done -> closeLater(context, promise));
     }
 
@@ -47,7 +48,7 @@ final class LingeringCloseHandler extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (ending) {
+        if (closing) {
             ReferenceCountUtil.release(message);
         } else {
             context.fireChannelRead(message);

@@ -4,14 +4,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Lets one log line of a kind through every ten seconds, so that nobody can fill the log. */
+/**
+ * Allows one log line of each kind every ten seconds, so that a peer cannot flood the log.
+ * Thread-safe.
+ */
 public final class LogRateLimiter {
     private static final long NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int KINDS_MAX = 64;
 
     private final Map<String, Long> lastNanos = new HashMap<>();
 
-    /** True if a line of this kind may be logged now. */
+    /** Returns true if a line of this kind may be logged now. */
     public synchronized boolean opens(String kind) {
         long now = System.nanoTime();
         Long last = lastNanos.get(kind);

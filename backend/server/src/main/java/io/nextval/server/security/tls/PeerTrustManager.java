@@ -11,27 +11,30 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Checks that the other side is a node: its certificate is signed by tls_ca, and it is for the host
- * that the connection was made to, or, of a node that connects, for one of the {@link PeerHosts}.
- * The second keeps clients, whose certificates tls_ca signs as well, from taking part as nodes. Who
- * shows this node's own certificate has its key, so it is this node: a node talks to itself, too.
+ * Verifies that a TLS peer is a node of this cluster. Its certificate must be signed by {@code
+ * tls_ca}, and must name the host that this node connected to or, for an inbound connection, one of
+ * the {@link PeerHosts}. The host check keeps clients, whose certificates {@code tls_ca} also
+ * signs, from acting as nodes. This node's own certificate is always trusted, because the node
+ * connects to itself and only it has the key. Thread-safe.
  *
- * <p>At the client port, where there are no hosts to be checked, whoever tls_ca has signed is let
- * in.
+ * <p>On the client port no hosts are checked, and any certificate signed by {@code tls_ca} is
+ * accepted.
  */
 final class PeerTrustManager extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager signed;
+    private final X509ExtendedTrustManager chainVerifier;
     private final X509Certificate own;
     private final @Nullable PeerHosts hosts;
 
     /**
-     * @param signed checks who signed
+     * @param chainVerifier verifies the certificate chain
      * @param own this node's certificate
-     * @param hosts of all nodes of the cluster; null if those that connect may be clients
+     * @param hosts the hosts of all nodes; null on a port that clients connect to
      */
     PeerTrustManager(
-            X509ExtendedTrustManager signed, X509Certificate own, @Nullable PeerHosts hosts) {
-        this.signed = signed;
+            X509ExtendedTrustManager chainVerifier,
+            X509Certificate own,
+            @Nullable PeerHosts hosts) {
+        this.chainVerifier = chainVerifier;
         this.own = own;
         this.hosts = hosts;
     }
@@ -42,7 +45,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
         if (chain[0].equals(own)) {
             return;
         }
-        signed.checkClientTrusted(chain, type, engine);
+        chainVerifier.checkClientTrusted(chain, type, engine);
         if (hosts != null && !hosts.include(chain[0])) {
             throw new CertificateException(hosts.refusal(chain[0]));
         }
@@ -54,7 +57,7 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
         if (chain[0].equals(own)) {
             return;
         }
-        signed.checkServerTrusted(chain, type, engine);
+        chainVerifier.checkServerTrusted(chain, type, engine);
         checkHost(chain, engine.getPeerHost());
     }
 
@@ -76,14 +79,14 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
         throw new CertificateException("certificate checks require an SSLEngine");
     }
 
-    /** Of the node's own client, which uses sockets. */
+    /** Used by the node's internal client, which connects with sockets. */
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket)
             throws CertificateException {
         if (chain[0].equals(own)) {
             return;
         }
-        signed.checkServerTrusted(chain, type, socket);
+        chainVerifier.checkServerTrusted(chain, type, socket);
         checkHost(
                 chain,
                 socket instanceof SSLSocket tls ? tls.getHandshakeSession().getPeerHost() : null);
@@ -103,6 +106,6 @@ final class PeerTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return signed.getAcceptedIssuers();
+        return chainVerifier.getAcceptedIssuers();
     }
 }

@@ -23,13 +23,14 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * What one reading of the files gave: immutable, used until the next reading.
+ * The TLS contexts built from one version of the PEM files. Immutable; {@link CertificateReloader}
+ * replaces it when the files change.
  *
  * @param clients for the client port
- * @param peerServer for the nodes that connect; null without tls_ca
- * @param peerClient for connections to other nodes; null without tls_ca
- * @param certificate this node's own
- * @param toCluster for the node's own client of its cluster
+ * @param peerServer for inbound connections from nodes; null without {@code tls_ca}
+ * @param peerClient for outbound connections to nodes; null without {@code tls_ca}
+ * @param certificate this node's certificate
+ * @param toCluster for the node's internal client
  */
 record TlsContexts(
         SslContext clients,
@@ -39,14 +40,14 @@ record TlsContexts(
         SSLContext toCluster) {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-    /** The files, and which hosts their certificates must be for. */
+    /** The PEM files, and the hosts that certificates must name. */
     record Files(
             Path cert, Path key, @Nullable Path ca, @Nullable String ownHost, PeerHosts hosts) {}
 
     /**
-     * Reads and checks the files.
+     * Loads and validates the files.
      *
-     * @throws TlsException with what is wrong and what to do
+     * @throws TlsException with the problem and the remedy
      */
     static TlsContexts load(Files files) throws TlsException {
         Credentials own = Credentials.read("tls_cert", files.cert, "tls_key", files.key);
@@ -83,8 +84,8 @@ record TlsContexts(
     }
 
     /**
-     * @param own what the node shows, to speak for its users where they have certificates; null for
-     *     none
+     * @param own the certificate with which the node acts for its users under {@code auth=cert};
+     *     may be null
      */
     private static SSLContext toCluster(@Nullable Credentials own, PeerTrustManager check)
             throws TlsException {
@@ -133,8 +134,8 @@ record TlsContexts(
     }
 
     /**
-     * The host is checked by {@link PeerTrustManager}, which is stricter than the algorithm
-     * "HTTPS".
+     * Disables the "HTTPS" host name check, because {@link PeerTrustManager} applies a stricter
+     * one.
      */
     private static SslContextBuilder client(Credentials own) {
         return SslContextBuilder.forClient()

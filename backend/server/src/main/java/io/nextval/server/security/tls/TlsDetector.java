@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Sees by the first byte of a connection whether it is TLS, and then makes room for it, or for the
- * handlers behind.
+ * Detects TLS from the first byte of a connection, then replaces itself with the TLS handler,
+ * removes itself, or refuses the connection. Confined to the connection's event loop.
  */
 final class TlsDetector extends ByteToMessageDecoder {
-    /** A TLS handshake; our own frames begin with 0, the nodes' with N. */
+    /**
+     * The first byte of a TLS handshake. Client frames start with 0, and peer connections with N.
+     */
     private static final byte TLS_HANDSHAKE = 22;
 
     private final @Nullable Function<Channel, @Nullable SslHandler> tls;
@@ -24,14 +26,16 @@ final class TlsDetector extends ByteToMessageDecoder {
     private final Refusal refusal;
     private boolean refused;
 
-    /** What is done with a connection that is not as it must be. */
+    /**
+     * Handles a connection that uses TLS where there is none, or lacks TLS where it is required.
+     */
     interface Refusal {
-        /** Ends the connection. */
+        /** Closes the connection. */
         void refuse(ChannelHandlerContext context, boolean isTls);
     }
 
     /**
-     * @param tls makes the handler for TLS; null if there is none
+     * @param tls creates the TLS handler; null if TLS is not configured
      */
     TlsDetector(
             @Nullable Function<Channel, @Nullable SslHandler> tls,

@@ -1,15 +1,14 @@
 /**
- * TLS of a node. {@link io.nextval.server.security.tls.ServerTls} reads the PEM files, notices when
- * they change, and makes the first handlers of connections: of clients, and of other nodes in both
- * directions.
+ * TLS for a node. {@link ServerTls} loads the PEM files, reloads them when they change, and creates
+ * the first handler of each connection: from clients, and to and from other nodes.
  *
- * <p>Handshakes take long, so they are computed by threads of their own, not by event loops. Files
- * that cannot be used, such as a certificate whose key has not been replaced yet, leave everything
- * as it was.
+ * <p>Handshakes are expensive, so they run on dedicated threads instead of event loops. Unusable
+ * files, such as a new certificate whose key has not been replaced yet, leave the current
+ * configuration in effect.
  *
- * <p>{@code tls_ca} signs the certificates of clients and of nodes. So a node is believed only if
- * its certificate is for the host of a peer as well ({@code PeerTrustManager}); without that, any
- * client could take part in the groups.
+ * <p>{@code tls_ca} signs the certificates of both clients and nodes. {@code PeerTrustManager}
+ * therefore trusts a node only if its certificate also names a peer's host; otherwise any client
+ * could join the Raft groups.
  */
 @NullMarked
 package io.nextval.server.security.tls;

@@ -39,9 +39,9 @@ class VersionAdapterTest {
 
     private static boolean[] knownTo(Frame frame) {
         return new boolean[] {
-            VersionAdapter.knows(1, frame),
-            VersionAdapter.knows(2, frame),
-            VersionAdapter.knows(3, frame)
+            VersionAdapter.supports(1, frame),
+            VersionAdapter.supports(2, frame),
+            VersionAdapter.supports(3, frame)
         };
     }
 
@@ -62,14 +62,14 @@ class VersionAdapterTest {
     @Test
     void sendsReservedValuesAsAGrantToClientsThatCanNotReserve() {
         Granted granted = new Granted(4097, 100, 1, -5, null);
-        assertThat(VersionAdapter.readable(1, RESERVED)).isEqualTo(granted);
-        assertThat(VersionAdapter.readable(2, RESERVED)).isEqualTo(granted);
-        assertThat(VersionAdapter.readable(3, RESERVED)).isSameAs(RESERVED);
+        assertThat(VersionAdapter.downgrade(1, RESERVED)).isEqualTo(granted);
+        assertThat(VersionAdapter.downgrade(2, RESERVED)).isEqualTo(granted);
+        assertThat(VersionAdapter.downgrade(3, RESERVED)).isSameAs(RESERVED);
     }
 
     @Test
     void sendsNewKindsOfValuesAsTextsToVersion1Only() {
-        assertThat(VersionAdapter.readable(1, RESULT))
+        assertThat(VersionAdapter.downgrade(1, RESULT))
                 .isInstanceOfSatisfying(
                         Result.class,
                         result ->
@@ -81,15 +81,15 @@ class VersionAdapterTest {
                                                 7L,
                                                 null,
                                                 "x"));
-        assertThat(VersionAdapter.readable(2, RESULT)).isSameAs(RESULT);
-        assertThat(VersionAdapter.readable(3, RESULT)).isSameAs(RESULT);
+        assertThat(VersionAdapter.downgrade(2, RESULT)).isSameAs(RESULT);
+        assertThat(VersionAdapter.downgrade(3, RESULT)).isSameAs(RESULT);
     }
 
     @Test
     void takesATimeZoneFromVersion5On() {
         Execute zoned = new Execute(-1, null, "s", "select 1", List.of(), "Asia/Tokyo");
-        assertThat(VersionAdapter.knows(4, zoned)).isFalse();
-        assertThat(VersionAdapter.knows(4, zoned.forVersion(4))).isTrue();
-        assertThat(VersionAdapter.knows(5, zoned)).isTrue();
+        assertThat(VersionAdapter.supports(4, zoned)).isFalse();
+        assertThat(VersionAdapter.supports(4, zoned.forVersion(4))).isTrue();
+        assertThat(VersionAdapter.supports(5, zoned)).isTrue();
     }
 }

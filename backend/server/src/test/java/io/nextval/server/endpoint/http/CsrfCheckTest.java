@@ -17,14 +17,14 @@ final class CsrfCheckTest {
 
     @Test
     void aNameIsTheNodesOwnOnlyIfTheBrowserMustLogInThere() {
-        assertThat(CsrfCheck.sent(from("https://db1:7652"), true, true)).isFalse();
-        assertThat(CsrfCheck.sent(from("https://db1:7652"), true, false)).isTrue();
-        assertThat(CsrfCheck.sent(from("http://db1:7652"), true, true)).isTrue();
+        assertThat(CsrfCheck.isCrossSite(from("https://db1:7652"), true, true)).isFalse();
+        assertThat(CsrfCheck.isCrossSite(from("https://db1:7652"), true, false)).isTrue();
+        assertThat(CsrfCheck.isCrossSite(from("http://db1:7652"), true, true)).isTrue();
     }
 
     @Test
     void aProgramMayUseAnyName() {
         HttpHeaders program = new DefaultHttpHeaders().add("Host", "db1:7652");
-        assertThat(CsrfCheck.sent(program, false, false)).isFalse();
+        assertThat(CsrfCheck.isCrossSite(program, false, false)).isFalse();
     }
 }

@@ -16,15 +16,15 @@ import java.util.List;
 final class EventCollectorTest {
     private static final String ELECTION = "node n2 leads group 1 in place of n1";
 
-    private static List<Event> told(Event... events) {
-        return EventCollector.told(new ArrayList<>(List.of(events)));
+    private static List<Event> merge(Event... events) {
+        return EventCollector.merge(new ArrayList<>(List.of(events)));
     }
 
     @Test
     void tellsOnceWhatAllNodesSaw() {
         Event first = new Event(1_000, ELECTION, "", 0, true);
         Event again = new Event(60_000, ELECTION, "", 0, true);
-        assertThat(told(new Event(2_500, ELECTION, "", 0, true), first, again))
+        assertThat(merge(new Event(2_500, ELECTION, "", 0, true), first, again))
                 .containsExactly(again, first);
     }
 
@@ -32,7 +32,7 @@ final class EventCollectorTest {
     void tellsStatementsThatAreAlikeTogether() {
         Event schema = new Event(3_000, "CREATE SCHEMA s", "anna", 0, false);
         assertThat(
-                        told(
+                        merge(
                                 new Event(1_000, "CREATE SEQUENCE a", "anna", 4, false),
                                 new Event(2_000, "CREATE SEQUENCE b", "anna", 2, false),
                                 schema,
@@ -55,7 +55,7 @@ final class EventCollectorTest {
                 .last()
                 .extracting(Event::more)
                 .isEqualTo(99);
-        assertThat(EventCollector.told(new ArrayList<>(events.list()))).hasSize(Events.MAX);
+        assertThat(EventCollector.merge(new ArrayList<>(events.list()))).hasSize(Events.MAX);
     }
 
     @Test

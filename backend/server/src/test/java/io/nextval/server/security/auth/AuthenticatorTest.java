@@ -96,10 +96,10 @@ final class AuthenticatorTest {
         }
     }
 
-    private static Authenticator authenticator(Auth auth, LoginUsers accounts) {
+    private static Authenticator authenticator(Auth auth, LoginUsers users) {
         Path any = Path.of("any");
         TlsConfig tls = new TlsConfig(TlsConfig.Mode.OPTIONAL, any, any, any);
-        return new Authenticator(new SecurityConfig(auth, "nextval", null, false, tls), accounts);
+        return new Authenticator(new SecurityConfig(auth, "nextval", null, false, tls), users);
     }
 
     private static Authenticator scram() {
@@ -170,9 +170,9 @@ final class AuthenticatorTest {
         assertThat(salt(scram(), "anna")).isEqualTo(salt(scram(), "anna"));
     }
 
-    private static int iterations(LoginUsers accounts, String user) throws LoginException {
+    private static int iterations(LoginUsers users, String user) throws LoginException {
         ScramTalk talk = ScramTalk.plain();
-        Login login = authenticator(Auth.SCRAM, accounts).login(HERE, user);
+        Login login = authenticator(Auth.SCRAM, users).login(HERE, user);
         return talk.iterations(login.choose("SCRAM-SHA-256", talk.first()).join());
     }
 

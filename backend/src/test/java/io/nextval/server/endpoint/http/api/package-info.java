@@ -1,2 +1,2 @@
-/** Numbers over HTTP, as scripts ask for them. */
+/** Tests of the HTTP API. */
 package io.nextval.server.endpoint.http.api;

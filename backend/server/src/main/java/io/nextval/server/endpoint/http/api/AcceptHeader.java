@@ -2,26 +2,26 @@ package io.nextval.server.endpoint.http.api;
 
 import java.util.Locale;
 
-/** Reads the header Accept. Stateless. */
+/** Parses the Accept header. Stateless. */
 final class AcceptHeader {
     private AcceptHeader() {}
 
     /**
-     * Whether JSON is wanted more than text: it has a higher weight, or stands first. Who does not
-     * say gets text.
+     * Returns true if the client prefers JSON: it has the highest weight, or comes first among
+     * equal weights. The default is text.
      */
-    static boolean json(String header) {
+    static boolean prefersJson(String header) {
         double best = 0;
-        boolean json = false;
+        boolean prefersJson = false;
         for (String range : header.toLowerCase(Locale.ROOT).split(",", -1)) {
             String[] parts = range.split(";", -1);
             double weight = weight(parts);
             if (weight > best) {
                 best = weight;
-                json = parts[0].strip().matches("application/(json|\\*|.*\\+json)");
+                prefersJson = parts[0].strip().matches("application/(json|\\*|.*\\+json)");
             }
         }
-        return json;
+        return prefersJson;
     }
 
     private static double weight(String[] parts) {

@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Creates sequences. One that is there already is as good, if it has what was asked for; so a
- * script may begin with this each time, and may repeat it. Stateless.
+ * Implements {@code PUT /v1/sequences/NAME}. The request is idempotent: it also succeeds if the
+ * sequence exists with the requested options, so a script may send it on every run. Stateless;
+ * blocks on a gateway thread.
  */
 final class CreateOperation {
 
@@ -32,36 +33,36 @@ final class CreateOperation {
 
     private CreateOperation() {}
 
-    static HttpReply of(Connection connection, String text, Parameters parameters)
+    static HttpReply run(Connection connection, String text, Parameters parameters)
             throws SQLException {
         parameters.allow(OPTIONS);
         Json json = parameters.json();
         QualifiedName name = SequenceQueries.name(text);
         SequenceOptions options = options(parameters);
-        SequenceDescription made;
+        SequenceDescription created;
         try {
-            made = SequenceDescription.of(name, options.resolve());
+            created = SequenceDescription.of(name, options.resolve());
         } catch (SqlException e) {
             throw ApiErrors.of(e);
         }
         try (Statement statement = connection.createStatement()) {
             statement.execute(StatementText.of(new CreateSequence(name, false, options)));
-            return answer(201, made, json);
+            return reply(201, created, json);
         } catch (SQLException e) {
             if (!SqlState.DUPLICATE_TABLE.equals(e.getSQLState())) {
                 throw e;
             }
         }
-        SequenceDescription there = SequenceQueries.look(connection, name);
-        String other = difference(options, there);
-        if (other != null) {
+        SequenceDescription existing = SequenceQueries.describe(connection, name);
+        String mismatch = difference(options, existing);
+        if (mismatch != null) {
             throw new SQLException(
-                    there.name() + " already exists with " + other, SqlState.DUPLICATE_TABLE);
+                    existing.name() + " already exists with " + mismatch, SqlState.DUPLICATE_TABLE);
         }
-        return answer(200, there, json);
+        return reply(200, existing, json);
     }
 
-    private static HttpReply answer(int status, SequenceDescription sequence, Json json) {
+    private static HttpReply reply(int status, SequenceDescription sequence, Json json) {
         byte[] body = (json.object(sequence::writeFields) + "\n").getBytes(StandardCharsets.UTF_8);
         return new HttpReply(status, HttpReply.JSON, body, Map.of());
     }
@@ -91,24 +92,30 @@ final class CreateOperation {
         return value == null ? null : new Bound(value);
     }
 
-    /** The first option that was said and is otherwise there; null if there is none. */
-    private static @Nullable String difference(SequenceOptions said, SequenceDescription there) {
-        DataType type = said.dataType();
-        Bound min = said.minValue();
-        Bound max = said.maxValue();
+    /** Returns the first requested option that the existing sequence does not match, or null. */
+    private static @Nullable String difference(
+            SequenceOptions requested, SequenceDescription existing) {
+        DataType type = requested.dataType();
+        Bound min = requested.minValue();
+        Bound max = requested.maxValue();
         return Stream.of(
-                        new Option("type", type == null ? null : type.sqlName(), there.type()),
-                        new Option("start", said.start(), there.start()),
-                        new Option("increment", said.increment(), there.increment()),
-                        new Option("minvalue", min == null ? null : min.value(), there.minValue()),
-                        new Option("maxvalue", max == null ? null : max.value(), there.maxValue()),
-                        new Option("cycle", said.cycle(), there.cycle()),
-                        new Option("cache", said.cache(), there.cache()))
-                .filter(option -> option.said() != null && !option.said().equals(option.there()))
-                .map(option -> option.name() + " " + option.there())
+                        new Option("type", type == null ? null : type.sqlName(), existing.type()),
+                        new Option("start", requested.start(), existing.start()),
+                        new Option("increment", requested.increment(), existing.increment()),
+                        new Option(
+                                "minvalue", min == null ? null : min.value(), existing.minValue()),
+                        new Option(
+                                "maxvalue", max == null ? null : max.value(), existing.maxValue()),
+                        new Option("cycle", requested.cycle(), existing.cycle()),
+                        new Option("cache", requested.cache(), existing.cache()))
+                .filter(
+                        option ->
+                                option.requested() != null
+                                        && !option.requested().equals(option.existing()))
+                .map(option -> option.name() + " " + option.existing())
                 .findFirst()
                 .orElse(null);
     }
 
-    private record Option(String name, @Nullable Object said, Object there) {}
+    private record Option(String name, @Nullable Object requested, Object existing) {}
 }

@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Draws numbers. Stateless. */
+/** Implements {@code POST /v1/sequences/NAME/next}. Stateless; blocks on a gateway thread. */
 final class DrawOperation {
     private static final String COUNT = "count";
 
     private DrawOperation() {}
 
-    static HttpReply from(Connection connection, String name, AuthorizedRequest request)
+    static HttpReply run(Connection connection, String name, AuthorizedRequest request)
             throws SQLException {
         Parameters parameters = new Parameters(request.parameters());
         parameters.allow(List.of(IdempotencyKey.PARAMETER, COUNT));
@@ -37,15 +37,16 @@ final class DrawOperation {
                     "count must be between 1 and " + ServerLimits.HTTP_COUNT.value());
         }
         Json body = parameters.json();
-        Json json = AcceptHeader.json(request.header("accept")) ? body : null;
+        Json json = AcceptHeader.prefersJson(request.header("accept")) ? body : null;
         if (key != null) {
-            return of(connection, name, key, json);
+            return numberForKey(connection, name, key, json);
         }
         List<Long> numbers = next(connection, name, count);
         return json != null ? json(json, numbers, count == null, null) : text(numbers);
     }
 
-    private static HttpReply of(Connection connection, String name, String key, @Nullable Json json)
+    private static HttpReply numberForKey(
+            Connection connection, String name, String key, @Nullable Json json)
             throws SQLException {
         try (PreparedStatement draw = connection.prepareStatement("SELECT number_for(?, ?)")) {
             draw.setString(1, name);

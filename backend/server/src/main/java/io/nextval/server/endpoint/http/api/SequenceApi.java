@@ -23,18 +23,24 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The calls about sequences. Asked by the HTTP port on its event loop; each call waits for the
- * cluster on a thread of the gateway. Opened and closed by the node.
+ * Routes the API requests under {@code /v1/sequences}. The HTTP port calls it on its event loop;
+ * each request then waits for the cluster on a gateway thread. The node opens and closes it.
  */
 public final class SequenceApi implements HttpHandler, AutoCloseable {
     private static final int CALLS_MAX = ServerLimits.HTTP_CALLS.asInt();
 
-    /** Together with a login and a statement, less than the port waits for an answer. */
+    /**
+     * The longest wait for a gateway thread. Together with a login and a statement, it must stay
+     * below the port's timeout for a reply.
+     */
     private static final long WAIT_MILLIS = 5_000;
 
     private static final long CLOSE_MILLIS = 2_000;
 
-    /** What the audit log calls these connections; another name would want sockets of its own. */
+    /**
+     * The application name in the audit log. It is fixed, because each name would need its own
+     * sockets.
+     */
     private static final String APPLICATION = "http";
 
     private static final String SEQUENCES = "sequences";
@@ -46,7 +52,7 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
         this.gateway = gateway;
     }
 
-    /** Answers calls at this port from now on, and shows what describes them. */
+    /** Registers the API and its OpenAPI description with the port. */
     public static SequenceApi serve(HttpPort http, Gateway gateway) {
         SequenceApi api = new SequenceApi(gateway);
         http.setApi(api);
@@ -63,22 +69,23 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
         }
     }
 
-    /** What a call does. */
+    /** The blocking part of a request. */
     @FunctionalInterface
-    private interface Work {
+    private interface Operation {
         HttpReply on(Connection connection) throws SQLException;
     }
 
     @Override
     public CompletableFuture<HttpReply> handle(AuthorizedRequest request) {
-        Map<String, Work> works = works(request);
-        if (works.isEmpty()) {
+        Map<String, Operation> operations = operations(request);
+        if (operations.isEmpty()) {
             return ProblemDetails.of(404, "unknown API path", "", "/openapi.yaml lists all paths")
                     .now();
         }
-        Work work = works.get(request.method().equals("HEAD") ? "GET" : request.method());
-        if (work == null) {
-            String allowed = String.join(", ", works.keySet());
+        Operation operation =
+                operations.get(request.method().equals("HEAD") ? "GET" : request.method());
+        if (operation == null) {
+            String allowed = String.join(", ", operations.keySet());
             return ProblemDetails.of(405, "this path accepts only " + allowed, "", "")
                     .with("Allow", allowed)
                     .now();
@@ -91,13 +98,13 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                             "try again soon, or use another node")
                     .now();
         }
-        return gateway.run(WAIT_MILLIS, () -> done(request, work))
+        return gateway.run(WAIT_MILLIS, () -> execute(request, operation))
                 .exceptionally(problem -> ApiErrors.answer(problem, request))
                 .whenComplete((answer, problem) -> calls.release());
     }
 
-    /** What can be done with what the path names, by method. */
-    private static Map<String, Work> works(AuthorizedRequest request) {
+    /** Returns the operations for the request's path, by HTTP method. */
+    private static Map<String, Operation> operations(AuthorizedRequest request) {
         List<String> path = request.path();
         Parameters parameters = new Parameters(request.parameters());
         if (!path.get(0).equals(SEQUENCES)) {
@@ -108,29 +115,31 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
             case 2 ->
                     Map.of(
                             "GET",
-                            connection -> SequenceQueries.one(connection, path.get(1), parameters),
+                            connection -> SequenceQueries.get(connection, path.get(1), parameters),
                             "PUT",
-                            connection -> CreateOperation.of(connection, path.get(1), parameters));
+                            connection -> CreateOperation.run(connection, path.get(1), parameters));
             case 3 ->
                     path.get(2).equals("next")
                             ? Map.of(
                                     "POST",
                                     connection ->
-                                            DrawOperation.from(connection, path.get(1), request))
+                                            DrawOperation.run(connection, path.get(1), request))
                             : Map.of();
             default -> Map.of();
         };
     }
 
-    private HttpReply done(AuthorizedRequest request, Work work) throws SQLException {
+    private HttpReply execute(AuthorizedRequest request, Operation operation) throws SQLException {
         long millis = ServerLimits.HTTP_CALL_MILLIS.value();
         GatewayUser user = new GatewayUser(request.user(), request.password());
         try (Connection connection = gateway.open(user, APPLICATION, millis)) {
-            return work.on(connection);
+            return operation.on(connection);
         }
     }
 
-    /** Waits a moment for calls that are under way: their callers would not know the outcome. */
+    /**
+     * Waits briefly for requests in progress, whose clients would otherwise not learn the outcome.
+     */
     @Override
     public void close() {
         try {

@@ -12,9 +12,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * A sequence as callers see it, in the words of CREATE SEQUENCE.
+ * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
  *
- * @param lastValue null if nothing was drawn, or if this user may not know
+ * @param lastValue null if no number has been drawn, or if the user may not read it
  */
 record SequenceDescription(
         QualifiedName name,
@@ -26,26 +26,26 @@ record SequenceDescription(
         boolean cycle,
         long cache,
         @Nullable Long lastValue) {
-    /** The columns of {@code nextval.sequences} that {@link #read} wants. */
+    /** The columns of {@code nextval.sequences} that {@link #read} requires. */
     static final String COLUMNS =
             "schema, name, data_type, start_value, increment, min_value, max_value, cycle, cache,"
                     + " last_value";
 
-    /** One that was just made. */
-    static SequenceDescription of(QualifiedName name, SequenceDefinition made) {
+    /** Describes a sequence that was just created. */
+    static SequenceDescription of(QualifiedName name, SequenceDefinition definition) {
         return new SequenceDescription(
                 name,
-                made.dataType().sqlName(),
-                made.start(),
-                made.increment(),
-                made.minValue(),
-                made.maxValue(),
-                made.cycle(),
-                made.cache(),
+                definition.dataType().sqlName(),
+                definition.start(),
+                definition.increment(),
+                definition.minValue(),
+                definition.maxValue(),
+                definition.cycle(),
+                definition.cache(),
                 null);
     }
 
-    /** Reads the row that the result is on. */
+    /** Reads the current row. */
     static SequenceDescription read(ResultSet row) throws SQLException {
         long last = row.getLong("last_value");
         boolean unknown = row.wasNull();

@@ -21,25 +21,31 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells what sequences there are, and how they are. Stateless. */
+/**
+ * Implements the GET requests that list and describe sequences. Stateless; blocks on a gateway
+ * thread.
+ */
 final class SequenceQueries {
-    /** How many sequences a list has; the rest begins behind the last of them. */
+    /** The page size of a list. The next page starts after the last sequence of this one. */
     static final int LIST_MAX = 1_000;
 
     private static final String AFTER = "after";
 
     private SequenceQueries() {}
 
-    static HttpReply one(Connection connection, String name, Parameters parameters)
+    static HttpReply get(Connection connection, String name, Parameters parameters)
             throws SQLException {
         parameters.allow(List.of());
         Json json = parameters.json();
-        SequenceDescription sequence = look(connection, name(name));
+        SequenceDescription sequence = describe(connection, name(name));
         return HttpReply.ok(HttpReply.JSON, json.object(sequence::writeFields) + "\n");
     }
 
-    /** Fails with 42P01 if there is none, and says which was probably meant. */
-    static SequenceDescription look(Connection connection, QualifiedName name) throws SQLException {
+    /**
+     * Describes a sequence. Fails with 42P01, and suggests a similar name, if it does not exist.
+     */
+    static SequenceDescription describe(Connection connection, QualifiedName name)
+            throws SQLException {
         String describe = StatementText.of(new Show(Show.What.DESCRIBE, name, null));
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(describe)) {
@@ -48,7 +54,7 @@ final class SequenceQueries {
         }
     }
 
-    /** The name of a sequence as people write it in SQL, with its schema. */
+    /** Parses a sequence name in SQL syntax. The default schema is {@code public}. */
     static QualifiedName name(String text) throws SQLException {
         try {
             QualifiedName name = Parser.sequenceName(text);

@@ -1,10 +1,10 @@
 /**
- * Numbers over HTTP, for scripts and machines that have nothing else: the calls below {@code /v1}
- * of the HTTP port, which {@code openapi.yaml} describes.
+ * The HTTP API for sequences under {@code /v1}, for clients that have no database driver. {@code
+ * openapi.yaml} specifies it.
  *
- * <p>{@code SequenceApi} finds out what is wanted and does it on a thread of its own, as statements
- * in the name of whoever asks. Names and options are text that becomes parameters, or parts of a
- * statement that the parser's own classes write: no SQL is put together here.
+ * <p>{@code SequenceApi} routes a request and runs it on a gateway thread, as SQL statements of the
+ * requesting user. Names and options become bind parameters, or nodes of a syntax tree that the
+ * parser's classes print. User input is never concatenated into SQL.
  */
 @NullMarked
 package io.nextval.server.endpoint.http.api;

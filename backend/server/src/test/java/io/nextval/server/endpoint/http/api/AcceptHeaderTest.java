@@ -20,7 +20,7 @@ final class AcceptHeaderTest {
                 "application/*"
             })
     void whoWantsJsonMoreGetsIt(String header) {
-        assertThat(AcceptHeader.json(header)).isTrue();
+        assertThat(AcceptHeader.prefersJson(header)).isTrue();
     }
 
     @ParameterizedTest
@@ -35,11 +35,11 @@ final class AcceptHeaderTest {
                 "nonsense;;q=x,,"
             })
     void othersGetText(String header) {
-        assertThat(AcceptHeader.json(header)).isFalse();
+        assertThat(AcceptHeader.prefersJson(header)).isFalse();
     }
 
     @Test
     void aLongHeaderIsReadAtOnce() {
-        assertThat(AcceptHeader.json("application/".repeat(600))).isFalse();
+        assertThat(AcceptHeader.prefersJson("application/".repeat(600))).isFalse();
     }
 }
