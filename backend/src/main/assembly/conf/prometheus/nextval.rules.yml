@@ -50,7 +50,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} of {{ $labels.job }} is running but unreachable for its peers
+          summary: Node {{ $labels.node }} of {{ $labels.job }} is running but its peers cannot reach it
           description: >-
             The node does not replicate new numbers, as if it were down. Check that the Raft port (7651)
             is open in both directions between it and the other nodes. The nodes' logs show refused

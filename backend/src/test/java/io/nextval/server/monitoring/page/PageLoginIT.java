@@ -69,10 +69,10 @@ final class PageLoginIT {
             browser.open("http://" + place);
             assertThat(browser.text("body")).doesNotContain("Sequences");
             browser.open("http://boss:sesame@" + place);
-            awaitText(browser, "#headline", "✓ All is well");
-            awaitText(browser, "#seen", "by boss");
+            awaitText(browser, "#headline", "✓ The cluster is healthy");
+            awaitText(browser, "#seen", "logged in as boss");
             statement.execute("ALTER USER boss PASSWORD 'open'");
-            awaitText(browser, "#stale", "Your login has ended.");
+            awaitText(browser, "#stale", "Your login is no longer valid.");
             assertThat(browser.text("#stale a")).isEqualTo("Log in again");
         }
     }

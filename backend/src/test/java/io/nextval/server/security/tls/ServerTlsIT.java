@@ -95,7 +95,8 @@ final class ServerTlsIT {
     @Test
     void aServerWithoutTlsIsNoticedAtOnce() throws Exception {
         try (TlsNode node = start(TlsConfig.OFF)) {
-            assertFailsSoon(node.url("tls=require"), "08001", "does not speak TLS", "tls=disable");
+            assertFailsSoon(
+                    node.url("tls=require"), "08001", "does not support TLS", "tls=disable");
         }
     }
 

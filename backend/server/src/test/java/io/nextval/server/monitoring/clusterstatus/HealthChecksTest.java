@@ -85,7 +85,8 @@ class HealthChecksTest {
                         new Follower("n2", true, 12_345, 61),
                         new Follower("n3", true, 99_999, 300));
         assertThat(problems(List.of(healthy("n1")), group))
-                .containsExactly("node n2 is 12,345 entries behind in group 1, for 61 seconds now");
+                .containsExactly(
+                        "node n2 is 12,345 entries behind in group 1 and has lagged for 61 seconds");
         GroupReport busy = group("n1", 4096, new Follower("n2", true, 12_345, 59));
         assertThat(problems(List.of(healthy("n1")), busy)).isEmpty();
     }

@@ -173,6 +173,6 @@ final class ScramTest {
     @Test
     void showsNoKeys() {
         assertThat(parsed(PENCIL)).hasToString("Verifier[4096 iterations]");
-        assertThat(new LoginUser(1, "anna", PENCIL)).hasToString("Account[1, anna]");
+        assertThat(new LoginUser(1, "anna", PENCIL)).hasToString("LoginUser[1, anna]");
     }
 }
