@@ -1,6 +1,6 @@
 /**
- * The Nextval server: {@link io.nextval.server.Main} starts everything. A request goes through the
- * packages in one direction: frontend, execute, raft, state; docs/architecture.md follows one.
+ * The entry point, {@link io.nextval.server.Main}. A request passes through the packages frontend,
+ * execution, raft and state, in that order; docs/architecture.md traces one.
  */
 @NullMarked
 package io.nextval.server;

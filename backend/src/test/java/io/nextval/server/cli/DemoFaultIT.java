@@ -11,11 +11,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +28,8 @@ import java.util.regex.Pattern;
 final class DemoFaultIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Pattern DIRECTORY = Pattern.compile("server processes in (.*)");
+    private static final Pattern LEADER = Pattern.compile("leader n(\\d)");
+    private static final Pattern VALUE = Pattern.compile(" nextval\\s+-+\\s+(\\d+)");
 
     @TempDir private Path directory = Path.of("");
 
@@ -75,6 +80,70 @@ final class DemoFaultIT {
         }
     }
 
+    @Test
+    void losesNoNumberWhenTheLeaderIsKilledAndRestartedOnFixedPorts() throws Exception {
+        int port = freePortRange();
+        Path data = directory.resolve("data");
+        try (NextvalCommand demo = demo(data, port)) {
+            demo.type("CREATE SEQUENCE s; SELECT nextval('s');\n");
+            demo.type("SELECT 'leader ' || leader FROM nextval.sequences WHERE name = 's';\n");
+            await().atMost(PATIENCE).until(() -> LEADER.matcher(demo.out()).find());
+            assertThat(demo.out())
+                    .contains(
+                            "jdbc:nextval://127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d"
+                                    .formatted(port, port + 10, port + 20),
+                            "http://127.0.0.1:" + (port + 2),
+                            "-p " + (port + 3),
+                            "nextval server --config "
+                                    + data.toRealPath().resolve("n1.properties"));
+            int leader =
+                    Integer.parseInt(
+                            LEADER.matcher(demo.out())
+                                    .results()
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .group(1));
+            List<ProcessHandle> servers = demo.servers();
+
+            kill(servers.get(leader - 1));
+            demo.type("SELECT nextval('s');\n");
+            await().atMost(PATIENCE).until(() -> values(demo).size() == 2);
+
+            String config = data.resolve("n" + leader + ".properties").toString();
+            try (NextvalCommand restarted =
+                    NextvalCommand.start(directory, Map.of(), "server", "--config", config)) {
+                await().atMost(PATIENCE).until(() -> restarted.out().contains("ready:"));
+                assertThat(restarted.out())
+                        .contains("postgres 127.0.0.1:" + (port + 10 * (leader - 1) + 3));
+                // The quorum now depends on the restarted node.
+                kill(servers.get(leader % 3));
+                demo.type("SELECT nextval('s');").typeEnd();
+                assertThat(demo.awaitExit()).as("%s%s", demo.out(), demo.err()).isZero();
+                assertThat(values(demo)).containsExactly("1", "2", "3");
+            }
+        }
+        try (NextvalCommand demo = demo(data, port + 1)) {
+            assertThat(demo.typeEnd().awaitExit()).isEqualTo(2);
+            assertThat(demo.err())
+                    .contains("conflicts with the cluster in", "127.0.0.1:" + port, "omit --port");
+        }
+    }
+
+    @Test
+    void refusesAFixedPortThatIsInUseAndStoresNoLayout() throws Exception {
+        int port = freePortRange();
+        Path data = directory.resolve("data");
+        try (ServerSocket taken = listen(port + 23);
+                NextvalCommand demo = demo(data, port)) {
+            assertThat(demo.typeEnd().awaitExit()).isEqualTo(4);
+            assertThat(demo.err())
+                    .contains(
+                            "node n3 cannot listen on 127.0.0.1:" + taken.getLocalPort(),
+                            "use another --port");
+            assertThat(data).isEmptyDirectory();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM", "HUP", "KILL"})
     void leavesNoProcessBehindHoweverItEnds(String signal) throws Exception {
@@ -114,6 +183,47 @@ final class DemoFaultIT {
             assertThat(version.awaitExit()).isZero();
             assertThat(version.err()).isEmpty();
         }
+    }
+
+    private NextvalCommand demo(Path data, int port) throws IOException {
+        return NextvalCommand.start(
+                directory,
+                Map.of(),
+                "demo",
+                "--data",
+                data.toString(),
+                "--port",
+                Integer.toString(port));
+    }
+
+    private static List<String> values(NextvalCommand demo) throws IOException {
+        return VALUE.matcher(demo.out()).results().map(match -> match.group(1)).toList();
+    }
+
+    private static void kill(ProcessHandle process) {
+        process.destroyForcibly();
+        await().atMost(PATIENCE).until(() -> !process.isAlive());
+    }
+
+    /** Returns the first of 24 consecutive free ports, below the ephemeral range. */
+    private static int freePortRange() throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            int first = ThreadLocalRandom.current().nextInt(10_240, 32_000);
+            try {
+                for (int port = first; port < first + 24; port++) {
+                    listen(port).close();
+                }
+                return first;
+            } catch (IOException e) {
+                if (attempt == 100) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static ServerSocket listen(int port) throws IOException {
+        return new ServerSocket(port, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
     }
 
     private static Path dataDirectory(NextvalCommand demo) throws IOException {

@@ -112,7 +112,7 @@ final class LoggingFaultIT {
         assertThat(err())
                 .content()
                 .hasLineCount(1)
-                .contains("nextval: there is no log as")
+                .contains("nextval: cannot apply the logging configuration")
                 .contains(logs + "/nextval.log");
     }
 }

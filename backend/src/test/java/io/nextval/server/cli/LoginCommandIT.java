@@ -64,7 +64,7 @@ final class LoginCommandIT {
             assertThat(run("sql", login, "-c", "SELECT current_user")).isZero();
             assertThat(out.toString()).contains("boss");
             assertThat(run("status", url)).isEqualTo(1);
-            assertThat(err.toString()).contains("no node of the URL answers").contains("28");
+            assertThat(err.toString()).contains("no node of the URL is reachable").contains("28");
             assertThat(run("status", "-U", "boss", url + "?password=wrong")).isEqualTo(1);
             assertThat(err.toString())
                     .contains("password authentication failed for user \"boss\" (28P01)")

@@ -25,13 +25,21 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** {@code nextval bench}: how many numbers a second, and how long one takes. */
+/** {@code nextval bench}: measures throughput and latency. */
 @Command(
         name = "bench",
         description = {
-            "Measure rate and latency of NEXTVAL over JDBC, each thread with its own connection.",
-            "Without a URL, on a cluster of three server processes on this machine. Every value is"
-                    + " checked: a duplicate makes the exit code 1."
+            "Measure the throughput and latency of nextval over JDBC.",
+            "Each thread has its own connection. Without a URL, the command starts a local"
+                    + " cluster. It checks every value for duplicates."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:Success.",
+            "1:A value was duplicated or invalid, or a connection or statement failed.",
+            "2:Invalid arguments.",
+            "3:The data directory is in use or unusable.",
+            "4:A port of the local cluster is in use."
         })
 final class BenchCommand implements Callable<Integer> {
     private static final int THREADS_MAX = 10_000;
@@ -41,25 +49,37 @@ final class BenchCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "URL",
-            description = "The cluster to measure. Default: one of its own.")
+            description = "JDBC URL of the cluster to measure. Default: start a local cluster.")
     private @Nullable String url;
 
     @Option(
             names = "--threads",
             split = ",",
             paramLabel = "N",
-            description = "Threads; several numbers, 1,64,256, are measured in turn. Default: 64.")
+            description =
+                    "Number of client threads, 1 to 10000. A list such as 1,64,256"
+                            + " measures each in turn. Default: 64.")
     private List<Integer> threads = new ArrayList<>(List.of(64));
 
-    @Option(names = "--seconds", description = "Measured time of each. Default: 20.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description =
+                    "Seconds to measure each configuration, after the warm-up. Default:" + " 20.")
     private int seconds = 20;
 
-    @Option(names = "--warmup", description = "Seconds of load before that. Default: 30.")
+    @Option(
+            names = "--warmup",
+            paramLabel = "N",
+            description = "Seconds of load before the measurement. Default: 30.")
     private int warmup = 30;
 
     @Option(
             names = "--first",
-            description = "Seconds at the start that are measured by themselves. Default: 5.")
+            paramLabel = "N",
+            description =
+                    "Seconds at the start to report separately, as cold performance."
+                            + " Default: 5.")
     private int first = 5;
 
     @Option(
@@ -67,43 +87,51 @@ final class BenchCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "N",
             description =
-                    "Sequences that the threads share; several numbers, 1,1000, are measured in"
-                            + " turns. Default: 1.")
+                    "Number of sequences that the threads share, 1 to 10000. A list such"
+                            + " as 1,1000 measures each in alternation. Default: 1.")
     private List<Integer> sequences = new ArrayList<>(List.of(1));
 
-    @Option(names = "--rows", description = "Numbers in one call. Default: 1.")
+    @Option(
+            names = "--rows",
+            paramLabel = "N",
+            description = "Values per call, 1 to 1000000. Default: 1.")
     private int rows = 1;
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "Size of the own cluster. Default: 3.")
+            description = "Number of nodes of the local cluster, 1 to 9. Default: 3.")
     private int nodes = 3;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
             description =
-                    "Directory of the own cluster, and of the fsync measurement. Default: a"
-                            + " temporary one.")
+                    "Directory for the local cluster and the fsync measurement. Default:"
+                            + " a temporary directory.")
     private @Nullable Path data;
 
     @Option(
             names = "--compare",
             paramLabel = "JDBC_URL",
-            description = "Put the same load on this database too, in turns, and print the ratios.")
+            description =
+                    "Run the same load on this database, in alternation, and print the"
+                            + " ratios.")
     private @Nullable String compare;
 
     @Option(
             names = "--compare-sql",
             paramLabel = "SQL",
-            description = "Its query, with {sequence} and {rows}. Default: as for Nextval.")
+            description =
+                    "Query for the --compare database, with the placeholders {sequence}"
+                            + " and {rows}. Default: the query used for Nextval.")
     private @Nullable String compareSql;
 
     @Option(
             names = "--driver",
             paramLabel = "JAR",
-            description = "Its JDBC driver, if that is not on the class path.")
+            description =
+                    "JDBC driver of the --compare database, if it is not on the class" + " path.")
     private @Nullable Path driver;
 
     BenchCommand(Streams streams) {
@@ -119,7 +147,7 @@ final class BenchCommand implements Callable<Integer> {
                 return measure(directory.path(), url);
             }
             streams.err().println("Starting " + nodes + " server processes in " + directory.path());
-            try (LocalCluster cluster = LocalCluster.start(directory, nodes)) {
+            try (LocalCluster cluster = LocalCluster.start(directory, nodes, null)) {
                 return measure(directory.path(), cluster.url());
             }
         } finally {
@@ -158,19 +186,19 @@ final class BenchCommand implements Callable<Integer> {
 
     private void check() {
         for (int count : threads) {
-            atLeast("--threads", 1, count, THREADS_MAX);
+            checkRange("--threads", 1, count, THREADS_MAX);
         }
         DemoCommand.checkNodes(nodes);
-        atLeast("--seconds", 1, seconds, Integer.MAX_VALUE);
-        atLeast("--warmup", 0, warmup, Integer.MAX_VALUE);
-        atLeast("--first", 0, first, Integer.MAX_VALUE);
+        checkRange("--seconds", 1, seconds, Integer.MAX_VALUE);
+        checkRange("--warmup", 0, warmup, Integer.MAX_VALUE);
+        checkRange("--first", 0, first, Integer.MAX_VALUE);
         for (int count : sequences) {
-            atLeast("--sequences", 1, count, THREADS_MAX);
+            checkRange("--sequences", 1, count, THREADS_MAX);
         }
-        atLeast("--rows", 1, rows, 1_000_000);
+        checkRange("--rows", 1, rows, 1_000_000);
     }
 
-    private static void atLeast(String option, int min, int value, int max) {
+    private static void checkRange(String option, int min, int value, int max) {
         if (value < min || value > max) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,

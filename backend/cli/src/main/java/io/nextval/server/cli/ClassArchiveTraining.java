@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Loads what the nodes of a cluster load, and what asks them, in one process: for {@link
- * io.nextval.server.cli.local.ClassArchive}.
+ * The training run for the class archive: starts three nodes and a SQL client in one JVM, so that
+ * it loads the classes that they need. {@code nextval prepare} runs it as a child process.
  */
 public final class ClassArchiveTraining {
     private static final int NODES = 3;
@@ -46,7 +46,8 @@ public final class ClassArchiveTraining {
 
     private static int run(ClusterDirectory directory, ClusterLayout layout)
             throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newFixedThreadPool(NODES); // they wait for each other
+        ExecutorService threads =
+                Executors.newFixedThreadPool(NODES); // each start waits for its peers
         List<Future<Node>> nodes = new ArrayList<>();
         for (ClusterLayout.Member member : layout.members()) {
             nodes.add(threads.submit(() -> start(directory, layout, member)));
@@ -67,20 +68,7 @@ public final class ClassArchiveTraining {
 
     private static Node start(
             ClusterDirectory directory, ClusterLayout layout, ClusterLayout.Member member) {
-        Map<Setting, String> settings =
-                Map.of(
-                        Setting.ID,
-                        member.id(),
-                        Setting.DATA,
-                        directory.path().resolve(member.id()).toString(),
-                        Setting.LISTEN,
-                        member.client().toString(),
-                        Setting.RAFT,
-                        member.raft().toString(),
-                        Setting.HTTP,
-                        member.http().toString(),
-                        Setting.PEERS,
-                        layout.peers());
+        Map<Setting, String> settings = layout.settings(member, directory.path());
         return Node.start(ConfigLoader.load(settings, Map.of()), line -> {});
     }
 }

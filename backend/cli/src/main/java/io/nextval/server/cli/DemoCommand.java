@@ -26,21 +26,45 @@ import java.util.concurrent.Callable;
 @Command(
         name = "demo",
         description = {
-            "Start a cluster of server processes on this machine and open a SQL prompt on it.",
-            "If standard input is not a terminal, run the statements from it, up to the first that"
-                    + " fails. The cluster ends with this command, however it ends."
+            "Start a local cluster and open a SQL console on it.",
+            "Each node is a separate process. If standard input is not a terminal, the"
+                    + " command runs the statements from it and stops at the first error. The nodes"
+                    + " that it started stop when it exits or is killed."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:Success.",
+            "1:A statement failed, or the cluster did not start.",
+            "2:Invalid arguments, or --nodes or --port conflicts with the cluster in --data.",
+            "3:The data directory is in use or unusable.",
+            "4:A port is in use."
         })
 final class DemoCommand implements Callable<Integer> {
     private final Streams streams;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes. Default: 3.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Number of nodes, 1 to 9. Default: 3.")
     private int nodes = 3;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "Keep the data in this directory; without it a temporary one is used.")
+            description =
+                    "Keep the data and logs in DIR, and reuse the cluster that is already"
+                            + " there. Default: a temporary directory, deleted on exit.")
     private @Nullable Path data;
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description =
+                    "Use fixed ports. Node 1 listens on N (JDBC), N+1 (Raft), N+2 (HTTP)"
+                            + " and N+3 (PostgreSQL), node 2 on N+10 to N+13, and so on. With 7650,"
+                            + " node 1 has the standard ports. Default: the ports stored in --data,"
+                            + " or random free ports.")
+    private @Nullable Integer port;
 
     DemoCommand(Streams streams) {
         this.streams = streams;
@@ -76,7 +100,7 @@ final class DemoCommand implements Callable<Integer> {
     private LocalCluster start(ClusterDirectory directory) throws IOException {
         streams.err().println("Starting " + nodes + " server processes in " + directory.path());
         try {
-            return LocalCluster.start(directory, nodes);
+            return LocalCluster.start(directory, nodes, port);
         } catch (IOException | RuntimeException e) {
             directory.deleteIfTemporary();
             throw e;
@@ -102,11 +126,14 @@ final class DemoCommand implements Callable<Integer> {
             out.println("psql: psql -h " + postgres.host() + " -p " + postgres.port() + " nextval");
         }
         out.println("Browser: http://" + cluster.servers().get(0).member().http() + "/");
+        out.println(
+                "To restart a stopped node, such as n1: nextval server --config "
+                        + cluster.servers().get(0).configFile());
         out.println("Ready after " + millis / 1_000 + "." + millis / 100 % 10 + " s.");
         if (streams.interactive()) {
             out.println(
-                    "Statements end with a semicolon, \\? shows the other commands; \\q or Ctrl-D"
-                            + " ends the cluster too.");
+                    "End statements with a semicolon. \\? lists the console commands; \\q"
+                            + " or Ctrl-D quits and stops the cluster.");
         }
         out.println();
     }

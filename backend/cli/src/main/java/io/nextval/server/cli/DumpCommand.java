@@ -21,42 +21,45 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** {@code nextval dump}: a cluster as one SQL text. */
+/** {@code nextval dump}: backs up a cluster as a SQL script. */
 @Command(
         name = "dump",
         description = {
-            "Write the users, schemas, sequences, idempotency keys and accounts of a cluster as SQL, each sequence a margin further than it is.",
-            "nextval sql -f loads it into an empty cluster, and nextval import --from into one in"
-                    + " use. It has the verifiers of passwords: keep it as you keep those."
+            "Back up a cluster as a SQL script.",
+            "The dump contains users, schemas, sequences, idempotency keys and"
+                    + " accounts. Restore it with nextval sql -f into an empty cluster, or with"
+                    + " nextval import --from into a cluster in use.",
+            "Requires a superuser. The dump contains password verifiers, so store it" + " securely."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the dump is whole; its last line says so",
-            "1:it is not: the cluster, or the place for the dump, failed",
-            "2:wrong usage",
-            "4:no connection: no node answers, or none lets this user in"
+            "0:The dump is complete.",
+            "1:The dump is incomplete: reading the cluster or writing the output failed.",
+            "2:Invalid arguments.",
+            ConnectionOptions.EXIT_HELP
         })
 final class DumpCommand implements Callable<Integer> {
 
     private final Streams streams;
     private final Map<String, String> environment;
 
-    @Mixin private SuperuserOptions connection = new SuperuserOptions();
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
+    @Mixin private PasswordOptions passwords = new PasswordOptions();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description =
-                    "Where to write, readable for you alone. The file is replaced when the dump is"
-                            + " whole. Default: standard output.")
+                    "Write to FILE, readable only by you. An existing file is replaced"
+                            + " only when the dump is complete. Default: standard output.")
     private @Nullable Path output;
 
     @Option(
             names = "--margin",
             paramLabel = "N",
             description =
-                    "How many numbers of each sequence may be drawn after the dump was taken."
-                            + " Default: 1000.")
+                    "Number of values that each sequence skips when restored, to cover"
+                            + " those issued after the dump. Default: 1000.")
     private long margin = 1_000;
 
     DumpCommand(Streams streams, Map<String, String> environment) {
@@ -74,13 +77,14 @@ final class DumpCommand implements Callable<Integer> {
         if (!problem.isEmpty()) {
             throw usage("cannot write to " + file + ": " + problem);
         }
-        try (Connection cluster = connection.connect(streams, environment)) {
+        String password = passwords.get("Password: ", streams, environment);
+        try (Connection cluster = connection.connect(password, environment)) {
             if (file == null) {
                 Writer out = new BufferedWriter(streams.out());
                 dump(cluster, out);
                 out.flush();
                 if (streams.out().checkError()) {
-                    throw new IOException("standard output was closed, or has no room left");
+                    throw new IOException("standard output is closed or full");
                 }
             } else {
                 PrivateFile.write(file, out -> dump(cluster, out));
@@ -101,7 +105,8 @@ final class DumpCommand implements Callable<Integer> {
     }
 
     private StartupException failed(String reason, Exception e) {
-        String left = output == null ? "the dump is not whole" : "nothing was written to " + output;
+        String left =
+                output == null ? "the dump is incomplete" : "nothing was written to " + output;
         return new StartupException(StartupException.EXIT_FAILURE, left + ": " + reason, e);
     }
 
@@ -109,11 +114,11 @@ final class DumpCommand implements Callable<Integer> {
         String state = String.valueOf(e.getSQLState());
         return switch (state) {
             case SqlState.INSUFFICIENT_PRIVILEGE ->
-                    "it has the verifiers of all passwords, so the user must be a superuser";
+                    "the user must be a superuser, because a dump contains all password"
+                            + " verifiers";
             case SqlState.UNDEFINED_TABLE ->
-                    "the node is of an older version than this command; start all nodes in the"
-                            + " newest one";
-            case SqlState.NO_ANSWER -> "a majority of the nodes has to answer: " + e.getMessage();
+                    "the node runs an older version than this command; upgrade all nodes";
+            case SqlState.NO_ANSWER -> "a quorum of nodes must be reachable: " + e.getMessage();
             default -> e.getMessage() + " (" + state + ")";
         };
     }

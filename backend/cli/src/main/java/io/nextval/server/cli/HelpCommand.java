@@ -10,11 +10,13 @@ import picocli.CommandLine.Spec;
 import java.util.concurrent.Callable;
 
 /** {@code nextval help COMMAND}, the same as {@code nextval COMMAND --help}. */
-@Command(name = "help", description = "Print what a command does, or name the commands.")
+@Command(
+        name = "help",
+        description = {"Show the help of a command, or list the commands."})
 final class HelpCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "The command.")
+    @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "Command to describe.")
     private String command = "";
 
     @Override

@@ -23,6 +23,7 @@ import io.nextval.sql.SqlState;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.BufferedInputStream;
@@ -38,22 +39,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** {@code nextval import}: sequences and numbered columns of another database. */
+/** {@code nextval import}: imports sequences and auto-increment columns from another database. */
 @Command(
         name = "import",
         description = {
-            "Make the sequences and numbered columns of another database here, each a margin"
-                    + " further than it is there.",
-            "Reads PostgreSQL, MariaDB, MySQL, Oracle and H2, and never writes there, or a SQL dump"
-                    + " of these, SQL Server or DB2. Nothing here goes backwards; the same import"
-                    + " again changes nothing."
+            "Import sequences and auto-increment columns from another database.",
+            "The source is a PostgreSQL, MariaDB, MySQL, Oracle, H2 or Nextval"
+                    + " database, or a SQL dump of one of these, SQL Server or DB2. The command"
+                    + " never writes to the source and never moves a sequence backward."
+                    + " Repeating an import changes nothing."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all of them are here, as far as they have to be",
-            "1:some are not, or the source could not be read; the import can be run again",
-            "2:wrong usage, no driver, no such schema, or a file that is not SQL",
-            "4:no connection to the source or to the cluster"
+            "0:All selected sequences were imported, or were already up to date.",
+            "1:Some sequences failed, or the source could not be read. It is safe to run the"
+                    + " import again.",
+            "2:Invalid arguments, a missing driver, an unknown schema, or a file that is not"
+                    + " SQL.",
+            "4:Cannot connect to the source or to the cluster."
         })
 final class ImportCommand implements Callable<Integer> {
     private static final String FROM_PASSWORD_VARIABLE = "NEXTVAL_FROM_PASSWORD";
@@ -68,42 +71,44 @@ final class ImportCommand implements Callable<Integer> {
             required = true,
             paramLabel = "URL|FILE",
             description =
-                    "The database to read, for example jdbc:postgresql://HOST/DATABASE, or a SQL"
-                            + " dump of one.")
+                    "Source: a JDBC URL such as jdbc:postgresql://HOST/DATABASE, or a SQL"
+                            + " dump file.")
     private String from = "";
 
     @Option(
             names = "--dialect",
             paramLabel = "NAME",
             description =
-                    "Which database a dump is from, if it does not tell: postgresql, mysql (MariaDB"
-                            + " too), oracle, sql_server, db2, h2 or standard.")
+                    "SQL dialect of the dump: postgresql, mysql (also for MariaDB),"
+                            + " oracle, sql_server, db2, h2 or standard. Default: detected from the"
+                            + " file.")
     private @Nullable Dialect dialect;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of a dump that is not in UTF-8 or UTF-16: windows-1252, …")
+            description =
+                    "Encoding of a dump that is not UTF-8 or UTF-16, such as" + " windows-1252.")
     private @Nullable Charset encoding;
 
     @Option(
             names = "--from-user",
             paramLabel = "NAME",
-            description = "The user to connect as there.")
+            description = "User to connect to the source as.")
     private @Nullable String fromUser;
 
     @Option(
             names = "--from-password",
             converter = PasswordPromptOption.class,
             description =
-                    "Ask for the password there. Without it, that of the file, or"
-                            + " NEXTVAL_FROM_PASSWORD if it is set.")
+                    "Prompt for the password of --from-user. By default the password"
+                            + " comes from --from-password-file, then from NEXTVAL_FROM_PASSWORD.")
     private boolean askFromPassword;
 
     @Option(
             names = "--from-password-file",
             paramLabel = "FILE",
-            description = "File whose first line is the password there.")
+            description = "Read the password of --from-user from the first line of FILE.")
     private @Nullable Path fromPasswordFile;
 
     @Option(
@@ -111,101 +116,98 @@ final class ImportCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "JAR",
             description =
-                    "Jar of the source's JDBC driver, and those it needs. PostgreSQL's comes with"
-                            + " Nextval.")
+                    "JDBC driver of the source, and its dependencies. The PostgreSQL"
+                            + " driver is included.")
     private List<Path> driverJars = new ArrayList<>();
 
     @Option(
             names = "--schema",
             split = ",",
             paramLabel = "NAME",
-            description = "Schemas to read. Default: that of the connection.")
+            description =
+                    "Source schemas to read. Default: the current schema of the"
+                            + " connection, or all schemas of a dump.")
     private List<String> schemas = new ArrayList<>();
 
     @Option(
             names = "--include",
             split = ",",
             paramLabel = "PATTERN",
-            description = "Only sequences with such a name here; * is any text, ? any character.")
+            description =
+                    "Import only sequences whose name in the cluster matches. * matches"
+                            + " any text, ? any character.")
     private List<String> include = new ArrayList<>();
 
     @Option(
             names = "--exclude",
             split = ",",
             paramLabel = "PATTERN",
-            description = "None with such a name.")
+            description = "Skip sequences whose name in the cluster matches.")
     private List<String> exclude = new ArrayList<>();
 
     @Option(
             names = "--margin",
             paramLabel = "N",
             description =
-                    "How many values each sequence may still give there before its clients draw"
-                            + " here. Default: 1000; 0 for a dump of Nextval, which has its own.")
+                    "Number of values that each sequence skips, to cover those that the"
+                            + " source issues until its clients switch over. Default: 1000, or 0"
+                            + " for a Nextval dump, which includes a margin.")
     private @Nullable Long margin;
 
     @Option(
             names = "--cache",
             paramLabel = "N",
             description =
-                    "CACHE of the sequences that are made. Default: that of a Nextval source, else none.")
+                    "CACHE option of the created sequences. Default: that of the source"
+                            + " if it is Nextval, otherwise no cache.")
     private @Nullable Integer cache;
 
     @Option(
             names = "--no-columns",
             description =
-                    "Go by the sequences alone; do not look for greater values in their columns.")
+                    "Use only the positions of the sequences; do not check their columns"
+                            + " for higher values.")
     private boolean noColumns;
 
     @Option(
             names = "--column-names",
             paramLabel = "PATTERN",
             description =
-                    "Names for columns that have no sequence of their own there. Default: "
+                    "Sequence name for a column that has no named sequence in the source, with the"
+                            + " placeholders {table} and {column}. Default: "
                             + ReadOptions.COLUMN_NAMES
                             + ".")
     private String columnNames = ReadOptions.COLUMN_NAMES;
 
     @Option(
             names = "--dry-run",
-            description = "Print what would be done, and write nothing. Works without a cluster.")
+            description =
+                    "Print what would be done without writing anything. Works without a"
+                            + " cluster.")
     private boolean dryRun;
 
     @Option(
             names = "--output",
             paramLabel = "FORMAT",
-            description = "text, csv, raw-csv or json. Default: text.")
+            description =
+                    "Report format: text, csv, raw-csv or json. csv escapes text that a"
+                            + " spreadsheet would run as a formula; raw-csv does not. Default:"
+                            + " text.")
     private Report.Format output = Report.Format.TEXT;
 
     @Option(
             names = "--to",
             paramLabel = "URL",
-            description =
-                    "The cluster and the schema in it: jdbc:nextval://HOST:PORT,…/schema, or"
-                            + " HOST:PORT alone. Default: NEXTVAL_URL, else "
-                            + Target.DEFAULT_URL
-                            + ".")
+            description = "Target cluster and schema: " + ConnectionOptions.URL_HELP)
     private @Nullable String to;
 
     @Option(
             names = {"-U", "--user"},
             paramLabel = "NAME",
-            description = "The user to connect as here.")
+            description = "User to connect to the cluster as.")
     private @Nullable String user;
 
-    @Option(
-            names = {"-W", "--password"},
-            converter = PasswordPromptOption.class,
-            description =
-                    "Ask for the password here. Without it, that of the file, or NEXTVAL_PASSWORD"
-                            + " if it is set.")
-    private boolean askForPassword;
-
-    @Option(
-            names = "--password-file",
-            paramLabel = "FILE",
-            description = "File whose first line is the password here.")
-    private @Nullable Path passwordFile;
+    @Mixin private PasswordOptions passwords = new PasswordOptions();
 
     ImportCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
@@ -226,8 +228,8 @@ final class ImportCommand implements Callable<Integer> {
                 || !driverJars.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
-                    "--from-user, --from-password, --from-password-file and --driver-jar are for a"
-                            + " database, and --from names the file "
+                    "--from-user, --from-password, --from-password-file and"
+                            + " --driver-jar apply only to a database, but --from names the file "
                             + file);
         }
         if (DumpMarks.isDump(file, encoding)) {
@@ -241,10 +243,11 @@ final class ImportCommand implements Callable<Integer> {
                         null,
                         file.toString());
             }
-            try (Connection here = open(target())) {
+            try (Connection cluster = open(target())) {
                 Dump dump = new ImportFile(file, encoding, dialect).read(in, !noColumns, streams);
                 return print(
-                        file.toString(), Importer.run(dump, schemas, reading(), here, writing()));
+                        file.toString(),
+                        Importer.run(dump, schemas, reading(), cluster, writing()));
             }
         }
     }
@@ -266,15 +269,16 @@ final class ImportCommand implements Callable<Integer> {
     private int importDatabase() throws IOException, SQLException {
         if (dialect != null || encoding != null) {
             throw new StartupException(
-                    StartupException.EXIT_USAGE, "--dialect and --encoding are for a file");
+                    StartupException.EXIT_USAGE,
+                    "--dialect and --encoding apply only to a file, but --from is a URL");
         }
         SourceDatabase source = source();
         Target target = target();
-        try (Connection there = source.connect();
-                Connection here = open(target)) {
+        try (Connection database = source.connect();
+                Connection cluster = open(target)) {
             List<Outcome> outcomes;
             try {
-                outcomes = Importer.run(there, schemas, reading(), here, writing());
+                outcomes = Importer.run(database, schemas, reading(), cluster, writing());
             } catch (SQLException e) {
                 throw new StartupException(
                         StartupException.EXIT_FAILURE,
@@ -293,9 +297,9 @@ final class ImportCommand implements Callable<Integer> {
         return writing(MARGIN);
     }
 
-    private ImportOptions writing(long marginUnlessSaid) {
+    private ImportOptions writing(long defaultMargin) {
         return new ImportOptions(
-                margin == null ? marginUnlessSaid : margin, cache == null ? 0 : cache, dryRun);
+                margin == null ? defaultMargin : margin, cache == null ? 0 : cache, dryRun);
     }
 
     private int print(String source, List<Outcome> outcomes) {
@@ -305,8 +309,9 @@ final class ImportCommand implements Callable<Integer> {
         if (lost) {
             streams.err()
                     .println(
-                            "The cluster was lost on the way. When it answers, run the same import"
-                                    + " again: what is done stays, and the rest is done then.");
+                            "The connection to the cluster was lost. When the cluster"
+                                    + " is reachable, run the same import again to import the"
+                                    + " remaining sequences.");
         }
         if (dryRun) {
             streams.err().println("Dry run: nothing was written.");
@@ -316,7 +321,8 @@ final class ImportCommand implements Callable<Integer> {
                     .println(
                             "There is nothing to import in "
                                     + source
-                                    + ": no sequence or numbered column is defined there, or none is selected.");
+                                    + ": it defines no sequence or auto-increment column, or the"
+                                    + " options select none.");
         }
         String steps = Steps.advice(outcomes);
         if (!steps.isEmpty()) {
@@ -333,7 +339,10 @@ final class ImportCommand implements Callable<Integer> {
             throw bad("--cache", cache, "1 or more");
         }
         if (!columnNames.contains("{table}")) {
-            throw bad("--column-names", columnNames, "a text with {table}, and maybe {column}");
+            throw bad(
+                    "--column-names",
+                    columnNames,
+                    "a pattern that contains {table}, and optionally {column}");
         }
     }
 
@@ -356,16 +365,9 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private Target target() {
-        String password =
-                Passwords.get(
-                        askForPassword,
-                        "Password of the cluster: ",
-                        passwordFile,
-                        SqlCommand.PASSWORD_VARIABLE,
-                        streams,
-                        environment);
+        String password = passwords.get("Password of the cluster: ", streams, environment);
         return Target.of(
-                to == null ? environment.get(SqlCommand.URL_VARIABLE) : to, user, password);
+                to == null ? environment.get(ConnectionOptions.URL_VARIABLE) : to, user, password);
     }
 
     /**
@@ -378,16 +380,16 @@ final class ImportCommand implements Callable<Integer> {
             }
             return DriverManager.getConnection(emptyCluster);
         } catch (SQLException e) {
-            boolean named = to != null || environment.containsKey(SqlCommand.URL_VARIABLE);
+            boolean named = to != null || environment.containsKey(ConnectionOptions.URL_VARIABLE);
             if (!dryRun
                     || named
                     || emptyCluster != null
                     || !SqlState.UNABLE_TO_CONNECT.equals(e.getSQLState())) {
-                throw SqlCommand.refused(target, e);
+                throw ConnectionOptions.connectionFailure(target, e);
             }
             streams.err()
                     .println(
-                            "No cluster answers at "
+                            "No cluster is reachable at "
                                     + Target.DEFAULT_URL
                                     + ", so the dry run assumes an empty one.");
             emptyCluster = "jdbc:nextval:mem:import-dry-run";

@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Runs one command line and gives its exit code: 0 done, 2 wrong usage or configuration, 3 data
- * directory, 4 address in use or no connection, 1 anything else. What went wrong is one line on
- * standard error, with a stack trace only if {@code --verbose} is among the arguments.
+ * Parses a command line, runs the command and returns its exit code; {@link RootCommand} lists the
+ * codes. An error is one line on standard error, followed by a stack trace only with {@code
+ * --verbose}.
  */
 public final class Launcher {
     private final Streams streams;
@@ -35,6 +35,11 @@ public final class Launcher {
         if (args.length == 1 && RootCommand.VERSION.contains(args[0])) {
             return run("version");
         }
+        return commandLine(args).execute(args);
+    }
+
+    /** Builds the model that parses {@code args}. Without arguments it has all commands. */
+    CommandLine commandLine(String... args) {
         CommandLine commandLine = RootCommand.commandLine();
         commands(args).forEach(command -> commandLine.addSubcommand(command));
         commandLine.setOut(streams.out());
@@ -46,10 +51,10 @@ public final class Launcher {
                 (e, ignored) ->
                         report(e, "nextval: " + usageText(e), StartupException.EXIT_USAGE, args));
         commandLine.setExecutionExceptionHandler((e, command, result) -> failed(e, args));
-        return commandLine.execute(args);
+        return commandLine;
     }
 
-    /** The one that is named: to make all takes longer than most of them run. */
+    /** Creates only the named command, because creating all takes longer than most of them run. */
     private List<Object> commands(String... args) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("server", () -> ServerCommand.commandLine(streams));

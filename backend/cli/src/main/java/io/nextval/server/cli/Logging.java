@@ -3,7 +3,7 @@ package io.nextval.server.cli;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.core.status.Status;
 
-import io.nextval.server.cli.local.ServerProcess;
+import io.nextval.server.cli.local.LaunchSettings;
 import io.nextval.server.config.StartupException;
 
 import org.slf4j.LoggerFactory;
@@ -13,15 +13,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * What a process logs, how much, and where. A server goes by {@code conf/logback.xml} of the
- * distribution, which is the operator's; the other commands write to standard error.
+ * Selects the log level and the Logback configuration. A server uses {@code conf/logback.xml} of
+ * the distribution, which the operator may edit; the other commands log to standard error.
  */
 public final class Logging {
-    /** The same as the distribution's file, for a process that bin/nextval did not start. */
-    public static final String RESOURCE = "io/nextval/server/cli/logback.xml";
-
-    public static final String FILE_PROPERTY = "logback.configurationFile";
-
     /** The configuration takes its level from here. */
     private static final String LEVEL_PROPERTY = "nextval.log.level";
 
@@ -40,8 +35,10 @@ public final class Logging {
             String quiet = server ? "INFO" : "ERROR";
             System.setProperty(LEVEL_PROPERTY, verbose ? "DEBUG" : quiet);
         }
-        if (System.getProperty(FILE_PROPERTY) == null) {
-            System.setProperty(FILE_PROPERTY, server ? operatorsFile() : RESOURCE);
+        if (System.getProperty(LaunchSettings.LOG_FILE_PROPERTY) == null) {
+            System.setProperty(
+                    LaunchSettings.LOG_FILE_PROPERTY,
+                    server ? operatorsFile() : LaunchSettings.LOG_RESOURCE);
         }
         if (System.getProperty(STATUS_PROPERTY) == null) {
             System.setProperty(STATUS_PROPERTY, NO_STATUS);
@@ -49,12 +46,12 @@ public final class Logging {
     }
 
     private static String operatorsFile() {
-        String home = System.getProperty(ServerProcess.HOME_PROPERTY);
+        String home = System.getProperty(LaunchSettings.HOME_PROPERTY);
         if (home == null) {
-            return RESOURCE;
+            return LaunchSettings.LOG_RESOURCE;
         }
         Path file = Path.of(home, "conf", "logback.xml");
-        return Files.isReadable(file) ? file.toUri().toString() : RESOURCE;
+        return Files.isReadable(file) ? file.toUri().toString() : LaunchSettings.LOG_RESOURCE;
     }
 
     /**
@@ -68,9 +65,9 @@ public final class Logging {
                 if (status.getLevel() == Status.ERROR) {
                     throw new StartupException(
                             StartupException.EXIT_USAGE,
-                            "there is no log as "
-                                    + System.getProperty(FILE_PROPERTY)
-                                    + " wants it: "
+                            "cannot apply the logging configuration "
+                                    + System.getProperty(LaunchSettings.LOG_FILE_PROPERTY)
+                                    + ": "
                                     + status.getMessage());
                 }
             }

@@ -8,15 +8,18 @@ import picocli.CommandLine.Model.OptionSpec;
 import java.util.Map;
 import java.util.Stack;
 
-/** Leaves what stands behind an option to others unless it is a number. */
+/**
+ * A picocli preprocessor for an option with an optional number of seconds. The next argument counts
+ * as its value only if it is a number, so that a URL can follow {@code --watch}.
+ */
 final class OptionalSeconds implements IParameterPreprocessor {
     @Override
     public boolean preprocess(
             Stack<String> args, CommandSpec command, ArgSpec option, Map<String, Object> info) {
-        boolean apart = " ".equals(info.get("separator")); // and not behind an equals sign
+        boolean separate = " ".equals(info.get("separator")); // not --watch=VALUE
         boolean number = !args.isEmpty() && args.peek().matches("[0-9.]+");
-        if (apart && !number && option instanceof OptionSpec asked) {
-            args.push(asked.fallbackValue());
+        if (separate && !number && option instanceof OptionSpec spec) {
+            args.push(spec.fallbackValue());
         }
         return false;
     }

@@ -3,15 +3,19 @@ package io.nextval.server.cli;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** An option that asks for a password, and takes none: what is behind it is not repeated. */
+/**
+ * A picocli converter for a flag that prompts for a password. It rejects a value without echoing
+ * it, because the value is probably the password.
+ */
 final class PasswordPromptOption implements ITypeConverter<Boolean> {
-    /** An option without a value comes here too, as true or false. */
+    /** Picocli also calls this for a flag without a value, with "true" or "false". */
     @Override
     public Boolean convert(String value) {
         if (value.equals("true") || value.equals("false")) {
             return Boolean.valueOf(value);
         }
         throw new TypeConversionException(
-                "it takes no value, for others could see it; it asks for the password");
+                "this option takes no value, because other users could see it; it"
+                        + " prompts for the password");
     }
 }

@@ -11,10 +11,16 @@ import java.util.concurrent.Callable;
 @Command(
         name = "prepare",
         description = {
-            "Have nodes and commands start in half the time.",
-            "Writes a file of 50 MB beside the jars, for the installed version of Java. To be run"
-                    + " after an installation, and again after a change of Java; it does nothing if"
-                    + " the file is there and fits."
+            "Create a class data sharing archive, which halves the startup time.",
+            "Writes a file of about 50 MB to the lib directory. Run it after"
+                    + " installing Nextval and after changing the Java version. It does nothing"
+                    + " if the archive is up to date."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:The archive is up to date.",
+            "1:The archive could not be written.",
+            "2:Invalid arguments, or not run through bin/nextval."
         })
 final class PrepareCommand implements Callable<Integer> {
     private final Streams streams;
@@ -25,7 +31,7 @@ final class PrepareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        streams.out().println("wrote " + ClassArchive.write());
+        streams.out().println("wrote " + ClassArchive.write(ClassArchiveTraining.class));
         return 0;
     }
 }

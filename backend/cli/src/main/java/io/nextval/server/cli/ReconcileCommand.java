@@ -31,19 +31,24 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** {@code nextval reconcile}: gives a sequence the keys that an application's table has. */
+/**
+ * {@code nextval reconcile}: loads the idempotency keys of an application's table into a sequence.
+ */
 @Command(
         name = "reconcile",
         description = {
-            "Load (key, number) pairs from CSV into a sequence, after a restore or a migration.",
-            "Each key then gets its number from number_for, and its account is settled. If any pair conflicts, nothing is loaded. The same file again changes nothing."
+            "Load idempotency keys and their numbers from CSV into a sequence.",
+            "Use it after a restore or a migration. number_for then returns the loaded"
+                    + " number for each key, and the account of that number is settled. If any"
+                    + " pair conflicts, nothing is loaded. Loading the same file again changes"
+                    + " nothing. Requires a superuser."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:all pairs are loaded",
-            "1:there are conflicts, or the cluster failed",
-            "2:wrong usage, no such sequence, or a file that cannot be understood",
-            "4:no connection: no node answers, or none lets this user in"
+            "0:All pairs were loaded, or --dry-run found no conflict.",
+            "1:There are conflicts, or a request to the cluster failed.",
+            "2:Invalid arguments, an unknown sequence, or an invalid file.",
+            ConnectionOptions.EXIT_HELP
         })
 final class ReconcileCommand implements Callable<Integer> {
     private static final int CONFLICTS_SHOWN_MAX = 100;
@@ -51,13 +56,14 @@ final class ReconcileCommand implements Callable<Integer> {
     private final Streams streams;
     private final Map<String, String> environment;
 
-    @Mixin private SuperuserOptions connection = new SuperuserOptions();
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
+    @Mixin private PasswordOptions passwords = new PasswordOptions();
 
     @Option(
             names = "--sequence",
             required = true,
             paramLabel = "NAME",
-            description = "The sequence, as it is written in SQL.")
+            description = "Name of the sequence, in SQL syntax.")
     private String sequence = "";
 
     @Option(
@@ -65,28 +71,34 @@ final class ReconcileCommand implements Callable<Integer> {
             required = true,
             paramLabel = "FILE",
             description =
-                    "The CSV file, or - for standard input. Without a header, the key comes first.")
+                    "CSV file to load, or - for standard input. Without a header row, the"
+                            + " key is the first column.")
     private Path from = Path.of("");
 
     @Option(
             names = "--key-column",
             paramLabel = "COLUMN",
-            description = "Its header, or its position from 1. Default: key.")
+            description =
+                    "Column of the keys: a header name, or a position starting at 1."
+                            + " Default: key.")
     private @Nullable String keyColumn;
 
     @Option(
             names = "--number-column",
             paramLabel = "COLUMN",
-            description = "Its header, or its position from 1. Default: number.")
+            description =
+                    "Column of the numbers: a header name, or a position starting at 1."
+                            + " Default: number.")
     private @Nullable String numberColumn;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of a file that is not in UTF-8 or UTF-16: windows-1252, …")
+            description =
+                    "Encoding of a file that is not UTF-8 or UTF-16, such as" + " windows-1252.")
     private @Nullable Charset encoding;
 
-    @Option(names = "--dry-run", description = "Look for conflicts, and write nothing.")
+    @Option(names = "--dry-run", description = "Check for conflicts without writing anything.")
     private boolean dryRun;
 
     ReconcileCommand(Streams streams, Map<String, String> environment) {
@@ -102,7 +114,8 @@ final class ReconcileCommand implements Callable<Integer> {
                         keyColumn,
                         numberColumn);
         List<Pair> pairs = read(file);
-        try (Connection cluster = connection.connect(streams, environment)) {
+        String password = passwords.get("Password: ", streams, environment);
+        try (Connection cluster = connection.connect(password, environment)) {
             QualifiedName name = name(cluster);
             SequenceDefinition definition = Definitions.of(cluster, name);
             if (definition == null) {
@@ -124,7 +137,7 @@ final class ReconcileCommand implements Callable<Integer> {
             streams.out()
                     .printf(
                             Locale.ROOT,
-                            "%s: new keys %s: %d; known already: %d; rows without a number: %d%n",
+                            "%s: new keys %s: %d; already known: %d; rows without a number: %d%n",
                             name.toSql(),
                             dryRun ? "to load" : "loaded",
                             reconciler.unknown(),

@@ -16,22 +16,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code nextval recover}: a cluster of one node from the last directory of a lost cluster. */
+/** {@code nextval recover}: rebuilds a single-node cluster from the surviving data directories. */
 @Command(
         name = "recover",
         description = {
-            "Make a new cluster of one node from the data directory of a stopped one, when a group"
-                    + " has lost its quorum for good.",
-            "Stop and --retire every other surviving node first. Never use it while other nodes run"
-                    + " or can come back: both clusters would hand out the same numbers.",
-            "The steps are in docs/recovery.md."
+            "Rebuild a single-node cluster after a permanent loss of quorum.",
+            "The command works on the data directory of a stopped node. First stop"
+                    + " every other surviving node and mark its directory with --retire. Never"
+                    + " recover while other nodes are running or can come back: both clusters"
+                    + " would issue the same numbers.",
+            "See docs/recovery.md for the procedure."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the directory is that of a new cluster, or is retired",
-            "1:nothing was changed: the answer was not yes",
-            "2:wrong usage, or nobody to ask and no --yes",
-            "3:the directory is in use, damaged, or needs no recovery"
+            "0:The directory was recovered or retired.",
+            "1:You did not confirm, and nothing was changed.",
+            "2:Invalid arguments, or no terminal for the confirmation and no --yes.",
+            "3:The directory is in use, is damaged, or needs no recovery."
         })
 final class RecoverCommand implements Callable<Integer> {
     private static final String YES = "yes";
@@ -42,32 +43,33 @@ final class RecoverCommand implements Callable<Integer> {
             names = "--data",
             required = true,
             paramLabel = "DIR",
-            description = "The data directory of a surviving node.")
+            description = "Data directory of a surviving node.")
     private Path data = Path.of("");
 
     @Option(
             names = "--margin",
             paramLabel = "N",
             description =
-                    "How many numbers of each sequence may have been handed out that this directory"
-                            + " has not heard of. Default: 1000.")
+                    "Number of values that each sequence skips, to cover those that were"
+                            + " issued but are missing from the surviving logs. Default: 1000.")
     private long margin = 1_000;
 
     @Option(
             names = "--retire",
             description =
-                    "Do not recover: mark the directory so that no node starts from it again.")
+                    "Instead of recovering, mark the directory so that no node can start"
+                            + " from it again.")
     private boolean retire;
 
     @Option(
             names = "--with",
             paramLabel = "DIR",
             description =
-                    "A copy of the retired directory of another surviving node; once for each."
-                            + " Every group is taken from the newest log.")
+                    "Copy of the retired data directory of another surviving node. Repeat"
+                            + " for each node. Each Raft group is recovered from its newest log.")
     private List<Path> with = new ArrayList<>();
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     RecoverCommand(Streams streams) {
@@ -89,7 +91,7 @@ final class RecoverCommand implements Callable<Integer> {
         List<StoppedNode> retired = new ArrayList<>();
         try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
-                streams.out().println("An earlier recovery was interrupted, and is done now.");
+                streams.out().println("Completed an earlier recovery that was interrupted.");
                 printNext(node);
                 return 0;
             }
@@ -116,8 +118,8 @@ final class RecoverCommand implements Callable<Integer> {
         node.retire();
         streams.out()
                 .println(
-                        "Done. Next: copy the directory to the node that you recover, and name the"
-                                + " copy there with --with.");
+                        "Done. Next: copy the directory to the node that you are"
+                                + " recovering, and pass the copy to --with there.");
         return 0;
     }
 
@@ -126,19 +128,18 @@ final class RecoverCommand implements Callable<Integer> {
                 StartupException.EXIT_DATA,
                 "node "
                         + node.id()
-                        + " is a cluster of its own, and needs nobody else: "
+                        + " is a single-node cluster and needs no recovery; start it with: "
                         + start(node));
     }
 
     private static String warning(List<String> lost) {
         return lost.isEmpty()
                 ? " All other nodes are retired."
-                : " Do it only if "
+                : " Continue only if "
                         + String.join(", ", lost)
-                        + " cannot come back:\nthe directory does not tell whether a majority"
-                        + " of the cluster is alive, and if one is, both clusters\nhand out"
-                        + " the same numbers. Retire every node that survived, and name it with"
-                        + " --with.";
+                        + " cannot come back.\nThis command cannot tell whether a quorum of the"
+                        + " old cluster is still running. If one is, both\nclusters issue the"
+                        + " same numbers. Retire every surviving node and pass it to --with.";
     }
 
     private int recover(StoppedNode node, Recovery recovery) throws IOException {
@@ -149,16 +150,16 @@ final class RecoverCommand implements Callable<Integer> {
         new RecoveryReport(recovery).print(streams.out());
         streams.out()
                 .println(
-                        "\nThis makes a new cluster of node "
+                        "\nThis creates a new cluster with "
                                 + node.id()
-                                + " alone."
+                                + " as its only node."
                                 + warning(recovery.lost()));
         if (!yes && !agreed()) {
             streams.err().println("nextval: nothing was changed");
             return StartupException.EXIT_FAILURE;
         }
         Path kept = recovery.write();
-        streams.out().println("\nDone. What was there before is kept in " + kept);
+        streams.out().println("\nDone. The previous data is kept in " + kept);
         printNext(node);
         return 0;
     }
@@ -167,10 +168,10 @@ final class RecoverCommand implements Callable<Integer> {
         if (!streams.interactive()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
-                    "nothing was changed: there is no terminal to ask at; say --yes if all of this"
-                            + " is right");
+                    "nothing was changed: there is no terminal to ask for"
+                            + " confirmation; use --yes to confirm");
         }
-        streams.out().print("Type yes to go on: ");
+        streams.out().print("Type yes to continue: ");
         streams.out().flush();
         String answer = streams.in().readLine();
         return answer != null && answer.strip().equalsIgnoreCase(YES);

@@ -4,24 +4,27 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** {@code nextval} itself: names the commands. */
+/** {@code nextval} without a command: lists the commands, exit codes and environment variables. */
 @Command(
         name = "nextval",
-        description = "A distributed sequencer: unique, strictly ordered, durable numbers.",
         synopsisSubcommandLabel = "COMMAND",
+        description = {"A distributed sequencer: unique, strictly ordered, durable numbers."},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done",
-            "1:failed, for any other reason",
-            "2:wrong usage or configuration",
-            "3:the data directory is in use, unreadable or has lost its log",
-            "4:an address cannot be bound, or nobody answers at it"
+            "0:Success.",
+            "1:A failure that has no code of its own.",
+            "2:Invalid arguments or configuration.",
+            "3:The data directory is in use, is unreadable, or has lost its log.",
+            "4:Cannot listen on an address, or cannot connect."
         })
 final class RootCommand implements Runnable {
     static final String VERBOSE = "--verbose";
@@ -29,7 +32,7 @@ final class RootCommand implements Runnable {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    /** The command with the options that every command has. */
+    /** Creates the root command with the options that all commands inherit. */
     static CommandLine commandLine() {
         CommandSpec spec = CommandSpec.forAnnotatedObject(new RootCommand());
         spec.addOption(
@@ -41,13 +44,46 @@ final class RootCommand implements Runnable {
         spec.addOption(
                 OptionSpec.builder(VERBOSE)
                         .scopeType(ScopeType.INHERIT)
-                        .description("Log more, and show stack traces.")
+                        .description("Log at debug level, and print the stack trace of an error.")
                         .build());
         spec.addOption(
                 OptionSpec.builder(VERSION.toArray(String[]::new))
                         .description("Print the version.")
                         .build());
+        spec.usageMessage()
+                .footerHeading("%nEnvironment variables:%n")
+                .sectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_FOOTER,
+                        help -> help.createTextTable(environmentVariables()).toString());
         return new CommandLine(spec);
+    }
+
+    /** The environment variables and their help texts, in the order in which they are shown. */
+    static Map<String, String> environmentVariables() {
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("NEXTVAL_URL", "Cluster to connect to when the command line names none.");
+        variables.put("NEXTVAL_PASSWORD", "Password for the cluster.");
+        variables.put("NEXTVAL_FROM_PASSWORD", "Password for the source database of import.");
+        variables.put(
+                "NEXTVAL_HISTORY",
+                "History file of the SQL console. An empty value disables the file.");
+        variables.put(
+                "XDG_STATE_HOME",
+                "Without NEXTVAL_HISTORY, the history file is nextval/history in this"
+                        + " directory. Default: ~/.local/state.");
+        variables.put("NO_COLOR", "Any non-empty value disables colored output.");
+        variables.put(
+                "TERM",
+                "The value dumb disables colors and the full-screen view of status" + " --watch.");
+        variables.put(
+                "JAVA_HOME",
+                "Java installation to use, version 17 or later. Default: java on the" + " PATH.");
+        variables.put(
+                "NEXTVAL_JAVA_OPTS",
+                "Additional JVM options, separated by spaces. They follow those of"
+                        + " conf/*.jvm.options.");
+        return variables;
     }
 
     @Override

@@ -29,12 +29,20 @@ import java.util.concurrent.Callable;
 @Command(
         name = ServerCommand.NAME,
         sortOptions = false,
-        description = "Run one node, until SIGTERM or Ctrl-C.",
         footerHeading = "%n",
-        footer = {
-            "Each option can also be set by an environment variable (--listen: NEXTVAL_LISTEN),",
-            "and in the file of --config (listen = HOST:PORT). The command line wins over the",
-            "environment, the environment over the file."
+        footer =
+                "Each setting can also be given as an environment variable"
+                        + " (NEXTVAL_LISTEN for --listen) or in the --config file (listen ="
+                        + " HOST:PORT). The command line overrides the environment, which"
+                        + " overrides the file.",
+        description = {"Run one node until it receives SIGTERM or Ctrl-C."},
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:The node was stopped by a signal and shut down cleanly.",
+            "1:The node failed, or did not shut down in time.",
+            "2:Invalid arguments or configuration.",
+            "3:The data directory is in use, is unreadable, or has lost its log.",
+            "4:Cannot listen on an address."
         })
 public final class ServerCommand implements Callable<Integer> {
     public static final String NAME = "server";
@@ -51,7 +59,7 @@ public final class ServerCommand implements Callable<Integer> {
             names = "--exit-with-parent",
             paramLabel = "PID",
             hidden = true,
-            description = "Stop when the process PID ends, however it ends.")
+            description = "Stop when the process PID exits or is killed.")
     private long parent = 0;
 
     private ServerCommand(Streams streams) {
@@ -151,7 +159,7 @@ public final class ServerCommand implements Callable<Integer> {
                                                 StartupException.EXIT_FAILURE,
                                                 "the process "
                                                         + pid
-                                                        + " of --exit-with-parent does not run"));
+                                                        + " of --exit-with-parent is not running"));
         daemon(
                 () -> {
                     process.onExit().join();

@@ -15,8 +15,8 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -33,92 +33,82 @@ import java.util.concurrent.Callable;
 @Command(
         name = "sql",
         description = {
-            "A SQL prompt on a cluster, or SQL statements run one after the other.",
-            "Without -c and -f, a terminal gets a prompt (\\? there shows its commands); from"
-                    + " anything else statements are read, up to the first that fails."
+            "Open a SQL console, or run SQL statements.",
+            "Without -c or -f, the command opens the console on a terminal (type \\? there"
+                    + " for help), and otherwise runs the statements from standard input."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done",
-            "1:a statement failed",
-            "2:wrong usage",
-            "4:no connection: no node answers, or none lets this user in"
+            "0:Success.",
+            "1:A statement failed.",
+            "2:Invalid arguments.",
+            ConnectionOptions.EXIT_HELP
         })
 final class SqlCommand implements Callable<Integer> {
-    static final String URL_VARIABLE = "NEXTVAL_URL";
-    static final String PASSWORD_VARIABLE = "NEXTVAL_PASSWORD";
 
     private final Streams streams;
     private final Map<String, String> environment;
 
-    /** What {@code --on-error} says. */
+    /** The values of {@code --on-error}. */
     enum OnError {
         STOP,
         CONTINUE
     }
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "URL",
-            description =
-                    "jdbc:nextval://HOST:PORT,…/schema, or HOST:PORT alone. Default:"
-                            + " NEXTVAL_URL, else "
-                            + Target.DEFAULT_URL
-                            + ".")
-    private @Nullable String url;
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
             names = {"-c", "--command"},
             paramLabel = "SQL",
-            description =
-                    "Statements to run, up to the first that fails; may be given more than once.")
+            description = "Run these statements, and stop at the first error. Repeatable.")
     private List<String> commands = new ArrayList<>();
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
             description =
-                    "File with statements to run, after those of -c; - is standard input. May be"
-                            + " given more than once.")
+                    "Run the statements in FILE, after those of -c. Use - for standard"
+                            + " input. Repeatable.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of files that are not in UTF-8 or UTF-16: windows-1252, …")
+            description =
+                    "Encoding of files that are not UTF-8 or UTF-16, such as" + " windows-1252.")
     private @Nullable Charset encoding;
 
     @Option(
             names = "--on-error",
-            paramLabel = "WHAT",
+            paramLabel = "ACTION",
             description =
-                    "stop or continue behind a statement of -f or standard input that fails."
-                            + " Default: stop.")
+                    "What to do when a statement from -f or standard input fails: stop or"
+                            + " continue. Default: stop.")
     private OnError onError = OnError.STOP;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "table, csv, raw-csv or json. Default: table.")
+            description =
+                    "Output format: table, csv, raw-csv or json. csv escapes text that a"
+                            + " spreadsheet would run as a formula; raw-csv does not. Default:"
+                            + " table.")
     private OutputFormat format = OutputFormat.TABLE;
 
-    @Option(names = "--timing", description = "Print the time of each statement.")
+    @Option(names = "--timing", description = "Print how long each statement takes.")
     private boolean timing;
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "Print nothing for statements without rows.")
+            description = "Print nothing for statements that return no rows.")
     private boolean quiet;
 
     @Option(
-            names = {"-U", "--user"},
-            paramLabel = "NAME",
-            description = "The user to connect as.")
-    private @Nullable String user;
-
-    @Option(
             names = {"-W", "--password"},
-            description = "Ask for a password. Without it, NEXTVAL_PASSWORD is used if it is set.")
+            converter = PasswordPromptOption.class,
+            description =
+                    "Prompt for the password. By default the password comes from"
+                            + " NEXTVAL_PASSWORD.")
     private boolean askForPassword;
 
     SqlCommand(Streams streams, Map<String, String> environment) {
@@ -129,8 +119,7 @@ final class SqlCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         ScriptFile.check(files, encoding);
-        String given = url == null ? environment.get(URL_VARIABLE) : url;
-        Target target = Target.of(given, user, password());
+        Target target = connection.target(password(), environment);
         Display display = new Display().format(format).timing(timing).quiet(quiet);
         try (SqlSession session = open(target, display, streams, environment)) {
             session.encoding(encoding);
@@ -161,7 +150,7 @@ final class SqlCommand implements Callable<Integer> {
         return failed ? StartupException.EXIT_FAILURE : 0;
     }
 
-    /** A prompt for a person; for a script, its statements. Returns the exit code. */
+    /** Opens the console on a terminal, otherwise runs standard input. Returns the exit code. */
     static int runInput(SqlSession session, Streams streams, boolean stop, boolean greet)
             throws IOException, SQLException {
         if (streams.interactive()) {
@@ -180,7 +169,7 @@ final class SqlCommand implements Callable<Integer> {
         return run.failed() > 0 ? StartupException.EXIT_FAILURE : 0;
     }
 
-    /** Connects; what goes wrong is a reason not to start. */
+    /** Opens a session, or throws a {@link StartupException} with the exit code. */
     static SqlSession open(
             Target target, Display display, Streams streams, Map<String, String> environment) {
         String noColour = environment.getOrDefault("NO_COLOR", "");
@@ -190,30 +179,17 @@ final class SqlCommand implements Callable<Integer> {
             return SqlSession.open(
                     target, new Output(streams.out(), streams.err(), colours), display);
         } catch (SQLException e) {
-            throw refused(target, e);
+            throw ConnectionOptions.connectionFailure(target, e);
         }
-    }
-
-    /** Why there is no connection, as a reason not to start. */
-    static StartupException refused(Target target, SQLException e) {
-        for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof StartupException startup) {
-                return startup;
-            }
-        }
-        String state = String.valueOf(e.getSQLState());
-        String message = String.valueOf(e.getMessage());
-        if (state.startsWith("22") || message.startsWith("bad URL")) {
-            return new StartupException(StartupException.EXIT_USAGE, message, e);
-        }
-        return new StartupException(
-                StartupException.EXIT_ADDRESS,
-                "cannot connect to " + target.shownUrl() + ": " + message + " (" + state + ")",
-                e);
     }
 
     private @Nullable String password() {
         return Passwords.get(
-                askForPassword, "Password: ", null, PASSWORD_VARIABLE, streams, environment);
+                askForPassword,
+                "Password: ",
+                null,
+                ConnectionOptions.PASSWORD_VARIABLE,
+                streams,
+                environment);
     }
 }

@@ -12,8 +12,8 @@ import io.nextval.server.config.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -25,12 +25,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** {@code nextval status}: how a cluster is, once or again and again. */
+/** {@code nextval status}: prints the health of a cluster, once or repeatedly. */
 @Command(
         name = "status",
         description = {
-            "Print the nodes of a cluster, its groups, what they do, and what is not well.",
-            "The exit code is 0 if all is well, else 1."
+            "Show the health of a cluster: nodes, Raft groups, throughput and problems.",
+            "The password comes from the URL or from NEXTVAL_PASSWORD."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:The cluster is healthy.",
+            "1:The cluster has a problem, no node is reachable, or authentication failed.",
+            "2:Invalid arguments."
         })
 final class StatusCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME =
@@ -39,20 +45,7 @@ final class StatusCommand implements Callable<Integer> {
     private final Streams streams;
     private final Map<String, String> environment;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "URL",
-            description =
-                    "jdbc:nextval://HOST:PORT,…, or HOST:PORT alone. Default: NEXTVAL_URL, else "
-                            + Target.DEFAULT_URL
-                            + ".")
-    private @Nullable String url;
-
-    @Option(
-            names = {"-U", "--user"},
-            paramLabel = "NAME",
-            description = "The user to connect as; the password comes from NEXTVAL_PASSWORD.")
-    private @Nullable String user;
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
     @Option(
             names = {"-w", "--watch"},
@@ -61,16 +54,20 @@ final class StatusCommand implements Callable<Integer> {
             fallbackValue = "2",
             preprocessor = OptionalSeconds.class,
             converter = WatchSeconds.class,
-            description = "Go on until q or Ctrl-C, with a look every 2 seconds if not said.")
-    private @Nullable Duration pause;
+            description =
+                    "Refresh every SECONDS (0.5 to 86400, default 2) until you press q or"
+                            + " Ctrl-C.")
+    private @Nullable Duration watchInterval;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "text, or json: an object in a line for each look. Default: text.")
+            description =
+                    "Output format: text or json. json prints one line with one object"
+                            + " for each refresh. Default: text.")
     private Format format = Format.TEXT;
 
-    /** How it is printed. */
+    /** The values of {@code --format}. */
     enum Format {
         TEXT,
         JSON;
@@ -88,19 +85,21 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        String given = url == null ? environment.get(SqlCommand.URL_VARIABLE) : url;
-        String target = Target.of(given, user, null).url();
-        try (StatusPoller look = new StatusPoller(target, user, environment)) {
-            Duration between = pause;
-            if (between == null) {
+        Target target = connection.target(null, environment);
+        try (StatusPoller poller = new StatusPoller(target.url(), target.user(), environment)) {
+            Duration interval = watchInterval;
+            if (interval == null) {
                 return exitCode(
-                        print(format == Format.JSON ? look.orSilence(true) : look.now(true)));
+                        print(
+                                format == Format.JSON
+                                        ? poller.pollOrUnreachable(true)
+                                        : poller.poll(true)));
             }
-            look.now(false); // with a wrong address or password there is nothing to watch
+            poller.poll(false); // fail at once on a wrong address or password
             boolean dumb = environment.getOrDefault("TERM", "dumb").equals("dumb");
             return format == Format.JSON || !streams.interactive() || dumb
-                    ? printOn(look, between)
-                    : exitCode(show(look, between));
+                    ? printRepeatedly(poller, interval)
+                    : exitCode(show(poller, interval));
         }
     }
 
@@ -113,10 +112,11 @@ final class StatusCommand implements Callable<Integer> {
         return status;
     }
 
-    /** One look after the other, until nobody reads them any more. */
-    private int printOn(StatusPoller look, Duration between) throws InterruptedException {
+    /** Prints one status per interval until standard output is closed. */
+    private int printRepeatedly(StatusPoller poller, Duration interval)
+            throws InterruptedException {
         while (true) {
-            ClusterStatus status = look.orSilence(false);
+            ClusterStatus status = poller.pollOrUnreachable(false);
             if (format == Format.TEXT) {
                 streams.out().println(TIME.format(LocalDateTime.now(ZoneId.systemDefault())));
             }
@@ -127,15 +127,15 @@ final class StatusCommand implements Callable<Integer> {
             if (streams.out().checkError()) {
                 return exitCode;
             }
-            Thread.sleep(between.toMillis());
+            Thread.sleep(interval.toMillis());
         }
     }
 
-    private @Nullable ClusterStatus show(StatusPoller look, Duration between)
+    private @Nullable ClusterStatus show(StatusPoller poller, Duration interval)
             throws IOException, InterruptedException {
         boolean colours = environment.getOrDefault("NO_COLOR", "").isEmpty();
         try (LiveScreen screen = LiveScreen.open(colours)) {
-            return screen.show(() -> look.orSilence(false), between.toMillis());
+            return screen.show(() -> poller.pollOrUnreachable(false), interval.toMillis());
         }
     }
 

@@ -6,7 +6,7 @@ import io.nextval.server.config.ServerVersion;
 import picocli.CommandLine.Command;
 
 /** {@code nextval version}. */
-@Command(name = "version", description = "Print the version, and that of Java.")
+@Command(name = "version", description = "Print the versions of Nextval and Java.")
 final class VersionCommand implements Runnable {
     private final Streams streams;
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.TypeConversionException;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/** How long to wait between two looks, from half a second to a day. */
+/** Parses the refresh interval of {@code status --watch}, from half a second to one day. */
 final class WatchSeconds implements ITypeConverter<Duration> {
     private static final long MILLIS_MIN = 500;
     private static final long MILLIS_MAX = 86_400_000;
@@ -25,6 +25,6 @@ final class WatchSeconds implements ITypeConverter<Duration> {
     }
 
     private static TypeConversionException refused(String value) {
-        return new TypeConversionException("'" + value + "' is not 0.5 to 86400 seconds");
+        return new TypeConversionException("'" + value + "' is not between 0.5 and 86400 seconds");
     }
 }

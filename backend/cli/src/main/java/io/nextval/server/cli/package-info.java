@@ -1,8 +1,10 @@
 /**
- * The command line: one class per command of {@code nextval}, {@link
- * io.nextval.server.cli.Launcher} in front of them. Commands use what any program could use (JDBC,
- * the wire protocol, a node's public entry point), never the inside of a node. Each runs on the
- * main thread of its process.
+ * The {@code nextval} command line, with one class per command. {@link Launcher} parses the
+ * arguments and runs the command on the main thread. docs/cli.md is generated from the help texts.
+ *
+ * <p>Most commands are ordinary clients that use JDBC or the wire protocol. The exceptions are
+ * {@code server} and {@code prepare}, which start nodes through their public entry point, and
+ * {@code recover}, which reads the Raft logs of a stopped node and runs the state machine offline.
  */
 @NullMarked
 package io.nextval.server.cli;

@@ -44,6 +44,7 @@ final class LauncherTest {
                 "server --peers=n2=h:1  | this node's id n1 is not among them",
                 "server --config=absent | the configuration file absent does not exist",
                 "demo --nodes=0         | bad value '0' for --nodes; allowed: 1 to 9",
+                "sql h:1 --password=x   | this option takes no value",
                 "sql jdbc:x://h -f      | Missing required parameter for option '--file'",
                 "sql jdbc:x://h         | bad URL 'jdbc:x://h'; allowed: jdbc:nextval://HOST:PORT",
                 "sql h:1 --format=xml   | Invalid value for option '--format'",
@@ -60,8 +61,8 @@ final class LauncherTest {
                 "recover                | Missing required option: '--data=DIR'",
                 "recover --data=. --margin=-1 | bad value '-1' for --margin",
                 "recover --data=. --margin=x  | Invalid value for option '--margin'",
-                "status --watch=x       | 'x' is not 0.5 to 86400 seconds",
-                "status --watch 0.1     | '0.1' is not 0.5 to 86400 seconds",
+                "status --watch=x       | 'x' is not between 0.5 and 86400 seconds",
+                "status --watch 0.1     | '0.1' is not between 0.5 and 86400 seconds",
                 "help statu             | there is no command 'statu'"
             })
     void refusesWrongUsageInOneLineWithExitCode2(String line, String message) {
@@ -80,8 +81,18 @@ final class LauncherTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "server", "demo", "sql", "status", "bench", "import", "dump", "recover", "prepare",
-                "version", "help"
+                "server",
+                "demo",
+                "sql",
+                "status",
+                "bench",
+                "import",
+                "dump",
+                "reconcile",
+                "recover",
+                "prepare",
+                "version",
+                "help"
             })
     void everyCommandHasHelp(String command) {
         assertThat(run(command, "--help")).isZero();
@@ -127,6 +138,8 @@ final class LauncherTest {
     void saysWhichNodesOfAClusterDoNotAnswer() {
         assertThat(run("status", "jdbc:nextval://127.0.0.1:1")).isEqualTo(1);
         assertThat(err.toString())
-                .startsWith("nextval: no node of the URL answers (127.0.0.1:1: Connection refused");
+                .startsWith(
+                        "nextval: no node of the URL is reachable (127.0.0.1:1:"
+                                + " Connection refused");
     }
 }

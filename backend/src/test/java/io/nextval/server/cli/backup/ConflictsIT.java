@@ -92,7 +92,7 @@ final class ConflictsIT {
                             Run.of("sql", here, "-q", "-f", file.toString()),
                             Run.of("import", "--from", file.toString(), "--to", here))) {
                 assertThat(run.exitCode()).as(text + run.err()).isEqualTo(2);
-                assertThat(run.err()).containsAnyOf("cut off", "damaged");
+                assertThat(run.err()).containsAnyOf("truncated dump", "damaged");
             }
             assertThat(Sql.rows(here, "SELECT name FROM nextval.sequences")).isEmpty();
         }
@@ -150,9 +150,9 @@ final class ConflictsIT {
 
         Map.of(
                         "A,5",
-                        "the key has number 1 here",
+                        "the key already has number 1 in the cluster",
                         "Z,2",
-                        "the number has another key here",
+                        "the number already has another key in the cluster",
                         "C,4",
                         "gives the key number",
                         "D,3",
@@ -170,9 +170,9 @@ final class ConflictsIT {
         assertThat(Sql.rows(here, "SELECT keys FROM nextval.sequence_usage")).containsExactly("2");
 
         assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out())
-                .contains("loaded: 2; known already: 1");
+                .contains("loaded: 2; already known: 1");
         assertThat(reconcile("key,number\nA,1\nC,3\nD,7\n").done().out())
-                .contains("loaded: 0; known already: 3");
+                .contains("loaded: 0; already known: 3");
         assertThat(Sql.rows(here, "SELECT number_for('s', 'D')")).containsExactly("7");
         assertThat(Sql.rows(here, "SELECT number_for('s', 'E')")).containsExactly("13");
     }

@@ -38,8 +38,7 @@ final class DumpFaultIT {
         Run run = Run.of("dump", url, "-o", file.toString());
         assertThat(run.exitCode()).as(run.err()).isEqualTo(1);
         assertThat(run.err())
-                .startsWith(
-                        "nextval: nothing was written to " + file + ": a majority of the nodes");
+                .startsWith("nextval: nothing was written to " + file + ": a quorum of nodes");
         assertThat(Run.of("dump", url).out()).isEmpty();
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files).isEmpty();

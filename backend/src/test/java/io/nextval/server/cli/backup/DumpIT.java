@@ -288,7 +288,7 @@ final class DumpIT {
                         Run.of("sql", url, "-f", file.toString()),
                         Run.of("import", "--from", file.toString(), "--to", url))) {
             assertThat(run.exitCode()).isEqualTo(2);
-            assertThat(run.err()).contains("was cut off");
+            assertThat(run.err()).contains("is a truncated dump");
         }
         assertThat(Run.of("sql", url, "-c", "SHOW SEQUENCES").done().out()).contains("(0 rows)");
         String edited = "\uFEFF" + whole.replace("\n", "\r\n") + "\r\n";

@@ -191,9 +191,9 @@ final class RecoverIT {
                 .containsPattern("public\\.orders +41 +1042\n")
                 .containsPattern("public\\.few +none +none\n")
                 .contains(
-                        "public.few has no numbers left before its MAXVALUE 500",
-                        "public.ring cycles",
-                        "public.set_back was put back by its last change",
+                        "public.few is exhausted at its MAXVALUE 500",
+                        "public.ring has CYCLE",
+                        "public.set_back was moved backward by its last change",
                         "public.gone was dropped by one of the last statements",
                         "only if " + OTHERS + " cannot come back");
         RecoverRun.of(data, "--yes").done();
@@ -208,7 +208,7 @@ final class RecoverIT {
         RecoverRun run = RecoverRun.typed(typed, data);
 
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.out()).endsWith("Type yes to go on: ");
+        assertThat(run.out()).endsWith("Type yes to continue: ");
         assertThat(run.err()).contains("nothing was changed");
         assertThat(Files.readString(data.resolve("node.properties"))).isEqualTo(before);
         assertThat(data.resolve("raft")).exists();
@@ -228,7 +228,7 @@ final class RecoverIT {
                     .satisfies(lost -> assertThat(lost.resolve("node.properties")).exists());
         }
         assertServes(data);
-        assertRefused(data, "is a cluster of its own");
+        assertRefused(data, "is a single-node cluster");
     }
 
     /** The old groups were moved away, and the new ones perhaps moved in, when it was killed. */
@@ -245,7 +245,8 @@ final class RecoverIT {
             Files.move(data.resolve("raft"), made.resolve("raft"));
         }
 
-        assertThat(RecoverRun.of(data).done().out()).contains("was interrupted, and is done now");
+        assertThat(RecoverRun.of(data).done().out())
+                .contains("Completed an earlier recovery that was interrupted");
 
         assertServes(data);
     }
@@ -279,7 +280,7 @@ final class RecoverIT {
             assertThat(node.failure()).isNull();
             assertRefused(single, "is in use by another node");
         }
-        assertRefused(single, "is a cluster of its own");
+        assertRefused(single, "is a single-node cluster");
     }
 
     @Test

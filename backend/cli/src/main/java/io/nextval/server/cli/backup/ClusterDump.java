@@ -146,7 +146,11 @@ public final class ClusterDump {
             create = (CreateSequence) Parser.parse(sequence.item().create());
             definition = create.options().resolve();
         } catch (SqlException e) {
-            throw new IOException("a newer node says what this command does not know: " + e, e);
+            throw new IOException(
+                    "the node runs a newer version, and returned a statement that this"
+                            + " command cannot parse: "
+                            + e,
+                    e);
         }
         Position position =
                 Position.of(definition, sequence.lastValue(), sequence.called(), margin);
@@ -208,9 +212,10 @@ public final class ClusterDump {
             return "";
         }
         long more = cuts - cut.size();
-        return "These have no more numbers left than the margin of "
+        return "The margin of "
                 + margin
-                + ", so they are at their end in the dump: "
+                + " covers all remaining values of these sequences, so they are"
+                + " exhausted in the dump: "
                 + String.join(", ", cut)
                 + (more > 0 ? " and " + more + " more" : "")
                 + ". Widen their bounds, or choose a smaller --margin.";

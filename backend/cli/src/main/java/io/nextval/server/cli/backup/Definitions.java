@@ -31,7 +31,7 @@ public final class Definitions {
             return ((CreateSequence) Parser.parse(row.getString(1))).options().resolve();
         } catch (SqlException e) {
             throw new SQLException(
-                    "the node is of a newer version than this command: " + e.getMessage(),
+                    "the node runs a newer version than this command: " + e.getMessage(),
                     e.sqlState(),
                     e);
         } catch (SQLException e) {

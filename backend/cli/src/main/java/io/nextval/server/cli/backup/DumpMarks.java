@@ -73,7 +73,8 @@ public final class DumpMarks {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
                     name
-                            + " is a dump that was cut off: sequences are missing in it. Use a whole one, which ends with the line \""
+                            + " is a truncated dump: sequences are missing. Use a complete dump,"
+                            + " which ends with the line \""
                             + LAST
                             + "…\"");
         } else if ((hasChecksum || head.contains(CHECKED))

@@ -52,12 +52,12 @@ public final class PrivateFile {
     /** Why nothing can be written there; empty if it can. */
     public static String problem(Path file) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
-            return "it is no ordinary file";
+            return "it is not a regular file";
         }
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null || !Files.isDirectory(directory)) {
             return "there is no directory " + directory;
         }
-        return Files.isWritable(directory) ? "" : "its directory cannot be written to";
+        return Files.isWritable(directory) ? "" : "its directory is not writable";
     }
 }

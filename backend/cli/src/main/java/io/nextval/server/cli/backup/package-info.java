@@ -1,9 +1,8 @@
 /**
- * What {@code nextval dump} writes: one script that makes a cluster's users, schemas and sequences
- * again. {@link io.nextval.server.cli.backup.ClusterDump} reads the cluster and writes the script,
- * {@link io.nextval.server.cli.backup.Position} says where each sequence goes on, and {@link
- * io.nextval.server.cli.backup.DumpMarks} are the lines by which a reader knows a dump, and a whole
- * one. One thread.
+ * Implements {@code nextval dump}, which writes a SQL script that recreates a cluster's users,
+ * schemas and sequences. {@link ClusterDump} reads the cluster and writes the script, {@link
+ * Position} computes where each sequence continues, and {@link DumpMarks} defines the first and
+ * last lines, which identify a dump and prove it complete. Single-threaded.
  */
 @NullMarked
 package io.nextval.server.cli.backup;

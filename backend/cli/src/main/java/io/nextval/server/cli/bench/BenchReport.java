@@ -95,7 +95,7 @@ public final class BenchReport {
                 verdict.gaps(),
                 verdict.strangers() == 0
                         ? ""
-                        : ", " + verdict.strangers() + " that the sequence cannot have given");
+                        : ", " + verdict.strangers() + " that the sequence cannot have issued");
         return verdict.duplicates() == 0 && verdict.strangers() == 0;
     }
 

@@ -13,7 +13,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/** The database that {@code bench --compare} measures beside Nextval, through its own driver. */
+/** Connects to the database that {@code bench --compare} measures, through its own JDBC driver. */
 public final class ComparedDatabase {
     private ComparedDatabase() {}
 
@@ -31,7 +31,8 @@ public final class ComparedDatabase {
         Connection connection = driver.connect(url, new Properties());
         if (connection == null) {
             throw new SQLException(
-                    "the given driver does not know the URL " + url, SqlState.UNABLE_TO_CONNECT);
+                    "the driver of --driver does not accept the URL " + url,
+                    SqlState.UNABLE_TO_CONNECT);
         }
         return connection;
     }

@@ -1,7 +1,7 @@
 /**
- * The load behind {@code nextval bench}: the same calls over JDBC against one database or two,
- * timed and checked for duplicates. {@link io.nextval.server.cli.bench.Workers} does the calls,
- * {@link io.nextval.server.cli.bench.Machine} measures what the hardware alone takes.
+ * Implements {@code nextval bench}: runs the same JDBC load against one or two databases, times it,
+ * and checks the values for duplicates. {@link Workers} makes the calls, and {@link Machine}
+ * measures the fsync and loopback latency of the hardware.
  */
 @NullMarked
 package io.nextval.server.cli.bench;

@@ -69,7 +69,7 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
         Connection connection = new NextvalDriver().connect(url, properties);
         if (connection == null) {
             throw new SQLException(
-                    "the driver does not know the URL " + shownUrl(), SqlState.UNABLE_TO_CONNECT);
+                    "the driver does not accept the URL " + shownUrl(), SqlState.UNABLE_TO_CONNECT);
         }
         return connection;
     }

@@ -1,4 +1,7 @@
-/** URLs, passwords and probes with which commands reach a cluster or another database. */
+/**
+ * What commands need to connect to a cluster or another database: URL parsing, passwords, JDBC
+ * driver loading, and probes of single nodes.
+ */
 @NullMarked
 package io.nextval.server.cli.connect;
 

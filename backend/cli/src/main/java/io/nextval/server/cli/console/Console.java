@@ -160,6 +160,6 @@ public final class Console {
     public static String greeting(SqlSession session) throws SQLException {
         return "nextval, server "
                 + session.connection().getMetaData().getDatabaseProductVersion()
-                + "\nType \\? for help, \\q or Ctrl-D to end.\n";
+                + "\nType \\? for help, \\q or Ctrl-D to quit.\n";
     }
 }

@@ -52,7 +52,7 @@ final class ConsoleParser implements Parser {
         if (context == ParseContext.ACCEPT_LINE || context == ParseContext.SECONDARY_PROMPT) {
             String mark = isWord(line) || line.isBlank() ? "" : StatementReader.mark(line);
             if (!mark.isEmpty()) {
-                throw new EOFError(-1, -1, "the statement has not ended", mark);
+                throw new EOFError(-1, -1, "the statement is incomplete", mark);
             }
         }
         return words(line, Math.min(Math.max(cursor, 0), line.length()));

@@ -52,8 +52,8 @@ final class Foreground {
                 session.abandon();
                 session.output()
                         .printError(
-                                "Cancelled: the statement has not answered and may still be done;"
-                                        + " the next one gets a new connection.");
+                                "Cancelled: the statement may still take effect. The"
+                                        + " next statement uses a new connection.");
                 return;
             }
         }

@@ -15,11 +15,12 @@ final class HelpText {
     private static final String COMMANDS =
             """
             General
-              \\?                       this list
-              \\h [STATEMENT]           syntax of a statement, or their names
+              \\?                       show this help
+              \\h [STATEMENT]           show the syntax of a statement, or list the statements
               \\h VIEWS                 list the catalog views
-              \\conninfo                where this is connected
-              \\q                       end (also exit, quit, Ctrl-D)
+              \\h VIEW_NAME             show the columns of a catalog view
+              \\conninfo                show the cluster, user, schema and versions
+              \\q                       quit (also exit, quit, Ctrl-D)
 
             Sequences and schemas (PATTERN: * any text, ? any character, SCHEMA.NAME)
               \\ds [PATTERN]            list sequences
@@ -27,16 +28,18 @@ final class HelpText {
               \\dn [PATTERN]            list schemas
 
             Results
-              \\format [FORMAT]         table, csv, raw-csv or json; also \\pset format FORMAT
-              \\x [on|off]              a line for each value
-              \\timing [on|off]         time of each statement
-              \\watch [SEC] [c=TIMES]   run the last statement every SEC seconds (2)
-              \\o [FILE]                results to a file; without one back here
+              \\format [FORMAT]         set the output format: table, csv, raw-csv or json
+              \\pset format FORMAT      same as \\format
+              \\pset expanded [on|off]  same as \\x
+              \\x [on|off]              toggle expanded output, with one line per column
+              \\timing [on|off]         toggle the timing of statements
+              \\watch [SEC] [c=TIMES]   repeat the last statement every SEC seconds (default 2)
+              \\o [FILE]                write results to FILE; without FILE, to standard output
 
             Input
-              \\i FILE                  run the statements of a file
-              \\echo TEXT               print a text
-              \\s                       print the history
+              \\i FILE                  run the statements in FILE
+              \\echo TEXT               print TEXT
+              \\s                       show the command history
 
             A statement ends with a semicolon. Tab completes, Ctrl-R searches the history, Ctrl-C
             cancels a statement or clears the line.\
@@ -71,7 +74,9 @@ final class HelpText {
                         .map(Map.Entry::getValue)
                         .distinct()
                         .collect(Collectors.joining("\n\n"));
-        return found.isEmpty() ? "There is no help for " + wanted + "; \\h lists all." : found;
+        return found.isEmpty()
+                ? "There is no help for " + wanted + "; \\h lists the topics."
+                : found;
     }
 
     /** The names of the statements, as a user begins them. */
@@ -124,7 +129,7 @@ final class HelpText {
                 ALTER CLUSTER ADD HOST 'name'
                 ALTER CLUSTER REMOVE NODE name
                 ALTER CLUSTER SET REPLICAS { 3 | 5 | 7 }
-                EXPLAIN ALTER CLUSTER REMOVE NODE name tells what would follow.\
+                EXPLAIN ALTER CLUSTER REMOVE NODE name shows the effects without removing the node.\
                 """);
         statements.put(
                 "ALTER SEQUENCE",

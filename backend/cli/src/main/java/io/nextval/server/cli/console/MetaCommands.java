@@ -129,7 +129,7 @@ final class MetaCommands {
             case "\\s" -> history.run();
             case "\\restrict" -> {
                 if (first.isEmpty()) {
-                    throw new IllegalArgumentException("write a key behind it");
+                    throw new IllegalArgumentException("the key is missing");
                 }
                 restricted = first;
             }
@@ -196,11 +196,11 @@ final class MetaCommands {
 
     private boolean include(String file) throws IOException {
         if (file.isEmpty()) {
-            throw new IllegalArgumentException("the name of a file is missing");
+            throw new IllegalArgumentException("the file name is missing");
         }
         if (depth == INCLUDE_DEPTH_MAX) {
             throw new IllegalArgumentException(
-                    "files include each other more than " + INCLUDE_DEPTH_MAX + " deep");
+                    "files are nested more than " + INCLUDE_DEPTH_MAX + " levels deep");
         }
         depth++;
         try (BufferedReader reader = TextFile.open(Path.of(file), session.encoding())) {

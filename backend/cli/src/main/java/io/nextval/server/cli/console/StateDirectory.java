@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where the history of a person is kept: {@code NEXTVAL_HISTORY}, else {@code nextval/history} in
- * {@code XDG_STATE_HOME}, else in {@code ~/.local/state}.
+ * Locates the console's history file: {@code NEXTVAL_HISTORY} if set, otherwise {@code
+ * nextval/history} in {@code XDG_STATE_HOME} or in {@code ~/.local/state}.
  */
 final class StateDirectory {
     private static final Set<PosixFilePermission> FILE =
@@ -23,7 +23,9 @@ final class StateDirectory {
 
     private StateDirectory() {}
 
-    /** The file, made if it is missing, for its owner only; null if there is to be none. */
+    /**
+     * Returns the file, created if missing and private to its owner; null if disabled or unusable.
+     */
     static @Nullable Path history(Map<String, String> environment, @Nullable String home) {
         Path file = path(environment, home);
         if (file == null) {

@@ -24,7 +24,7 @@ final class Watch {
     /** False if the statement failed, which ends the watch. */
     boolean run(String sql, List<String> arguments) {
         if (sql.isEmpty()) {
-            throw new IllegalArgumentException("no statement has been run that could be repeated");
+            throw new IllegalArgumentException("there is no previous statement to repeat");
         }
         String seconds = DEFAULT_SECONDS;
         long times = Long.MAX_VALUE;
@@ -38,7 +38,9 @@ final class Watch {
         long millis = number(seconds).movePointRight(3).longValue();
         if (millis < 0 || millis > MILLIS_MAX || times < 1) {
             throw new IllegalArgumentException(
-                    "bad interval or count; allowed: 0 to " + MILLIS_MAX / 1000 + " seconds, c=1");
+                    "bad interval or count; allowed: 0 to "
+                            + MILLIS_MAX / 1000
+                            + " seconds, and c=1 or more");
         }
         try {
             for (long i = 0; i < times; i++) {

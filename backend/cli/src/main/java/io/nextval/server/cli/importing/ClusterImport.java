@@ -28,7 +28,7 @@ final class ClusterImport {
                     RecordCheck.refusals(
                             records, target, name -> cluster.schema().equals(name.schema()));
         } catch (IOException e) {
-            throw new UncheckedIOException("no file is read", e);
+            throw new UncheckedIOException("unexpected I/O error while comparing two clusters", e);
         }
         List<Outcome> outcomes =
                 Importer.write(
@@ -57,7 +57,7 @@ final class ClusterImport {
                     remark(
                             "keys",
                             Outcome.Kind.LEFT_ALONE,
-                            "only a superuser there can read them"));
+                            "only a superuser of the source can read them"));
         }
         return outcomes;
     }

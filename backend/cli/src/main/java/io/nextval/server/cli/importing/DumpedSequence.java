@@ -70,7 +70,8 @@ final class DumpedSequence {
         if (place == null && options.dryRun()) {
             return outcome(options.margin(), Outcome.Kind.WOULD_CREATE, "");
         } else if (place == null) {
-            throw new SQLException("somebody else dropped it meanwhile; run the import again");
+            throw new SQLException(
+                    "another client dropped the sequence during the import; run the import again");
         }
         SourceSequence source = source(position);
         ImportOptions asItIs = new ImportOptions(0, 1, options.dryRun());
@@ -96,7 +97,7 @@ final class DumpedSequence {
                 goes && !position.ended() ? BigInteger.valueOf(position.value()) : null,
                 kind,
                 null,
-                goes && position.ended() ? "at its end" : detail);
+                goes && position.ended() ? "exhausted" : detail);
     }
 
     private Position position(long margin) {
@@ -152,7 +153,8 @@ final class DumpedSequence {
                 execute(cluster, sql);
             } catch (SQLException e) {
                 throw new SQLException(
-                        "it is here, but not all about it: " + SourceReader.reason(e),
+                        "the sequence exists, but some of its statements were not applied: "
+                                + SourceReader.reason(e),
                         e.getSQLState(),
                         e);
             }

@@ -41,7 +41,7 @@ final class FileSource {
                         StartupException.EXIT_USAGE,
                         "the file has no sequences in a schema '"
                                 + schema
-                                + "'; it has some in "
+                                + "'; it has sequences in "
                                 + String.join(", ", known));
             }
         }
@@ -99,9 +99,10 @@ final class FileSource {
             return new Unreadable(
                     source,
                     name,
-                    "the file does not tell which database it is from, so the name may be "
+                    "the dialect of the file is unknown, so the name in the cluster may"
+                            + " be "
                             + name.toLowerCase(Locale.ROOT)
-                            + " here; say --dialect");
+                            + "; specify --dialect");
         }
         BigInteger next = found.next();
         if (next == null) {

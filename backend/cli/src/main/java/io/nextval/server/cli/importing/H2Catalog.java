@@ -55,7 +55,8 @@ final class H2Catalog implements SourceCatalog {
                 return new Unreadable(
                         source,
                         name,
-                        "it is at its end there, or this user may not see how far it is");
+                        "it is exhausted in the source, or this user may not read its"
+                                + " position");
             }
             BigInteger next = following.toBigInteger();
             SourceSequence found =

@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** The file that {@code import} reads; shows a person how far it is. */
+/**
+ * The dump file that {@code import} reads. Shows a progress bar if standard error is a terminal.
+ */
 public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialect dialect) {
     private static final long MEGABYTE = 1_000_000;
 
@@ -37,10 +39,10 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
             boolean archive = Files.exists(path.resolve("toc.dat"));
             problem =
                     archive
-                            ? "is an archive of pg_dump; pg_restore -f dump.sql "
+                            ? "is a pg_dump archive; pg_restore -f dump.sql "
                                     + path
-                                    + " makes it plain SQL"
-                            : "is a directory; name the file";
+                                    + " converts it to plain SQL"
+                            : "is a directory; --from takes a file";
         } else if (Files.exists(path)) {
             problem = Files.isReadable(path) ? "" : "cannot be read";
         }
@@ -57,7 +59,7 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
                 streams.errTerminal()
                         ? new ProgressBar(streams.err(), "MB", size / MEGABYTE)
                         : null;
-        try (InputStream in = new Counted(file, bar)) {
+        try (InputStream in = new ProgressStream(file, bar)) {
             return Dump.read(in, path.toString(), encoding, dialect, columns);
         } finally {
             if (bar != null) {
@@ -66,12 +68,12 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
         }
     }
 
-    /** Tells a bar how much was read. */
-    private static final class Counted extends FilterInputStream {
+    /** Reports the bytes read to a progress bar. */
+    private static final class ProgressStream extends FilterInputStream {
         private final @Nullable ProgressBar bar;
         private long bytes;
 
-        Counted(InputStream in, @Nullable ProgressBar bar) {
+        ProgressStream(InputStream in, @Nullable ProgressBar bar) {
             super(in);
             this.bar = bar;
         }

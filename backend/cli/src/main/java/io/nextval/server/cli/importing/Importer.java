@@ -119,9 +119,9 @@ public final class Importer {
     private static String collision(Finding finding, List<String> same) {
         List<String> others = new ArrayList<>(same);
         others.remove(finding.source());
-        return "the name is also that of "
+        return "the name collides with "
                 + String.join(", ", others)
-                + "; import them one by one, into schemas of their own or with --column-names";
+                + "; import them into separate schemas, or use --column-names";
     }
 
     private Outcome bring(Finding finding) {
@@ -136,7 +136,7 @@ public final class Importer {
             return Outcome.failed(
                     finding,
                     null,
-                    "the name has " + bytes + " bytes, and " + NAME_BYTES_MAX + " are allowed");
+                    "the name has " + bytes + " bytes; the limit is " + NAME_BYTES_MAX + "");
         }
         try {
             return bring((SourceSequence) finding);
@@ -188,9 +188,9 @@ public final class Importer {
                     before,
                     "INCREMENT is "
                             + before.increment()
-                            + " here and "
+                            + " in the cluster and "
                             + sequence.increment()
-                            + " there; make them the same");
+                            + " in the source; make them equal");
         }
         if (!before.isBehind(target)) {
             if (BigInteger.valueOf(before.start()).equals(target) && !options.dryRun()) {
@@ -215,7 +215,10 @@ public final class Importer {
             Place now = cluster.place(sequence.name());
             if (now == null || now.equals(after)) {
                 return Outcome.failed(
-                        sequence, before, "somebody else changed it; run the import again");
+                        sequence,
+                        before,
+                        "another client changed the sequence during the import; run"
+                                + " the import again");
             }
             after = now;
         }
@@ -231,7 +234,7 @@ public final class Importer {
             cluster.startAt(sequence.name(), sequence.start());
         } catch (SQLException e) {
             throw new SQLException(
-                    "it is here, but RESTART would begin at "
+                    "the sequence exists, but RESTART would begin at "
                             + start
                             + " instead of "
                             + sequence.start()
@@ -248,8 +251,8 @@ public final class Importer {
             cluster.endBlocks(name, cache);
         } catch (SQLException e) {
             throw new SQLException(
-                    "it was moved on, but drivers may serve values of blocks from before until"
-                            + " the validity of those is over: "
+                    "the sequence was advanced, but drivers may serve values from cached"
+                            + " blocks until their leases expire: "
                             + SourceReader.reason(e),
                     e.getSQLState(),
                     e);
@@ -265,12 +268,12 @@ public final class Importer {
             return "its next value " + target + " does not fit into 64 bits";
         }
         if (!sequence.cycle() && sequence.isPast(sequence.next())) {
-            return "it is at its end there, " + sequence.bound();
+            return "it is exhausted in the source, at " + sequence.bound();
         }
         if (sequence.isPast(target)) {
             return "the margin of "
                     + options.margin()
-                    + " values passes "
+                    + " values goes beyond "
                     + sequence.bound()
                     + "; use a smaller --margin";
         }
@@ -284,8 +287,8 @@ public final class Importer {
             return there;
         }
         if (place.cycle()) {
-            return "it cycles here, so that no draw takes it on for sure; stop its clients and"
-                    + " set it: SELECT setval('"
+            return "it has CYCLE in the cluster and cannot be advanced safely; stop its"
+                    + " clients and run: SELECT setval('"
                     + sequence.name()
                     + "', "
                     + target
@@ -294,13 +297,13 @@ public final class Importer {
         if (place.excludes(target)) {
             return "its next value would be "
                     + target
-                    + ", and it ends here at "
+                    + ", but its limit in the cluster is "
                     + (place.increment() > 0
                             ? "MAXVALUE " + place.maximum()
                             : "MINVALUE " + place.minimum());
         }
         return place.drawsTo(target).compareTo(LONG_MAX) > 0
-                ? "it is further behind than 64 bits count"
+                ? "the number of values to skip does not fit into 64 bits"
                 : "";
     }
 }

@@ -83,7 +83,7 @@ final class NextvalCatalog implements SourceCatalog {
             return new Unreadable(
                     source,
                     row.name,
-                    "no SELECT on it for this user; grant it there, and run the import again");
+                    "this user lacks the SELECT privilege on it; grant it in the source, and run the import again");
         } else if (row.last != null) {
             BigInteger last = new BigInteger(row.last);
             return row.at(source, last, last.add(row.increment));

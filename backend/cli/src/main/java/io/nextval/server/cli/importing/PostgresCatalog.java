@@ -81,7 +81,7 @@ final class PostgresCatalog implements SourceCatalog {
             return new Unreadable(
                     source,
                     definition.name,
-                    "no SELECT on it for this user; grant it there, and run the import again");
+                    "this user lacks the SELECT privilege on it; grant it in the source, and run the import again");
         }
         List<SourceSequence> found = new ArrayList<>();
         reader.query(

@@ -59,7 +59,8 @@ final class RecordCheck implements Records.Sink {
                                 name,
                                 String.join("; ", named)
                                         + (check.withMore.contains(name) ? "; and more" : "")
-                                        + ". Leave it out with --exclude, or rename the sequence here first"));
+                                        + ". Leave it out with --exclude, or rename the sequence"
+                                        + " in the cluster first"));
         return refusals;
     }
 
@@ -96,9 +97,13 @@ final class RecordCheck implements Records.Sink {
             if (had != null && had != number) {
                 note(
                         name,
-                        "conflict: the key of number " + number + " has number " + had + " here");
+                        "conflict: the key of number "
+                                + number
+                                + " has number "
+                                + had
+                                + " in the cluster");
             } else if (had == null && !here.cycle() && index.hasNumber(number)) {
-                note(name, "conflict: number " + number + " has another key here");
+                note(name, "conflict: number " + number + " has another key in the cluster");
             }
         }
     }
@@ -113,7 +118,7 @@ final class RecordCheck implements Records.Sink {
             if (!SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
                 throw e;
             }
-            note(name, "only a superuser can compare its keys with those here");
+            note(name, "only a superuser can compare its keys with those in the cluster");
             return null;
         }
     }
@@ -127,9 +132,9 @@ final class RecordCheck implements Records.Sink {
         } else if (!here.accounts()) {
             note(
                     name,
-                    "it keeps accounts there, and needs ALTER SEQUENCE "
+                    "it has accounts in the source; run ALTER SEQUENCE "
                             + name.toSql()
-                            + " WITH ACCOUNTS here");
+                            + " WITH ACCOUNTS in the cluster first");
             return;
         }
         try (java.sql.Statement statement = cluster.createStatement()) {

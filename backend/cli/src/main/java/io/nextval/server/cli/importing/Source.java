@@ -54,7 +54,8 @@ final class Source {
                     throw usage(
                             "cannot import from "
                                     + product
-                                    + "; known are PostgreSQL, MariaDB, MySQL, Oracle and H2");
+                                    + "; the supported databases are PostgreSQL, MariaDB, MySQL,"
+                                    + " Oracle and H2");
         };
     }
 
@@ -65,9 +66,9 @@ final class Source {
                             + product
                             + " "
                             + version
-                            + ": its catalog is read from version "
+                            + ": version "
                             + least
-                            + " on");
+                            + " or later is required");
         }
     }
 
@@ -128,7 +129,7 @@ final class Source {
         boolean catalogs = catalog instanceof MySqlCatalog;
         @Nullable String schema = catalogs ? connection.getCatalog() : connection.getSchema();
         if (schema == null || schema.isEmpty()) {
-            throw usage("the connection to the source has no schema; name one with --schema");
+            throw usage("the connection to the source has no schema; specify one with --schema");
         }
         return schema;
     }

@@ -62,7 +62,7 @@ public record SourceDatabase(
         }
         throw new StartupException(
                 StartupException.EXIT_USAGE,
-                "no driver for " + shown() + "; name its jar with --driver-jar");
+                "no driver for " + shown() + "; specify its jar with --driver-jar");
     }
 
     /** Those in the jars come first: whoever names one wants it. */

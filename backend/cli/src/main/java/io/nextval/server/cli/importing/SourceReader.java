@@ -155,7 +155,7 @@ final class SourceReader {
         BigDecimal number = row.getBigDecimal(column);
         if (number == null) {
             throw new SQLException(
-                    "the source shows no " + column, SqlState.INSUFFICIENT_PRIVILEGE);
+                    "the source returned NULL for " + column, SqlState.INSUFFICIENT_PRIVILEGE);
         }
         return number.toBigInteger();
     }

@@ -28,11 +28,12 @@ public final class Steps {
             return "";
         }
         int more = names.size() - NAMES_MAX;
-        return "These have a step: "
+        return "These sequences have an INCREMENT greater than 1: "
                 + String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
                 + (more > 0 ? " and " + more + " more" : "")
-                + ".\n@SequenceGenerator with that allocationSize wants it. @NextvalSequence does not:"
-                + " its ids would be so far apart.\nFor it, before anybody draws here: ALTER SEQUENCE "
+                + ".\nKeep it for a @SequenceGenerator with that allocationSize. With"
+                + " @NextvalSequence, ids would be that far apart.\nIn that case,"
+                + " before any client uses the sequence, run: ALTER SEQUENCE "
                 + (example.matches("[a-z_][a-z0-9_]*") ? example : TargetCluster.quote(example))
                 + " INCREMENT BY 1";
     }

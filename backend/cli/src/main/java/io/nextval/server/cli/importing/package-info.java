@@ -1,20 +1,18 @@
 /**
- * What {@code nextval import} does between two JDBC connections: a {@link
- * io.nextval.server.cli.importing.SourceCatalog} of each vendor says which sequences there are and
- * how far they are, {@link io.nextval.server.cli.importing.TargetCluster} is the cluster, and
- * {@link io.nextval.server.cli.importing.Importer} brings each sequence there as far as it has to
- * be. One thread.
+ * Implements {@code nextval import}. A {@link SourceCatalog} for each database vendor lists the
+ * sequences and their positions, {@link TargetCluster} runs the statements on the cluster, and
+ * {@link Importer} creates or advances each sequence. Single-threaded.
  *
- * <p><b>How an import never goes backwards</b>, though clients draw on both sides. The target
- * depends on the source alone: its next value, plus the margin times the increment. So a second run
- * finds the same target and changes nothing. The margin counts values, so that a sequence in steps
- * of 50 keeps its phase.
+ * <p><b>An import never moves a sequence backward</b>, even while clients use both sides. The
+ * target value depends only on the source: its next value plus the margin times the increment. A
+ * second run therefore computes the same target and changes nothing. The margin counts values, so a
+ * sequence with an increment of 50 stays aligned.
  *
- * <p>A sequence is moved on by drawing the values up to the target in one request, and handing them
- * to nobody. That is one entry in the log, however many they are, and what others draw meanwhile
- * only takes the sequence further. With SETVAL or RESTART after a look at the sequence, clients
- * that draw in between would be taken back. With CYCLE there is no "further", so a sequence that is
- * behind is an error. With CACHE, the import waits until older blocks are over.
+ * <p>The importer advances a sequence by consuming all values up to the target in one request. That
+ * is one log entry for any number of values, and concurrent clients can only move the sequence
+ * further. Reading the position and then running SETVAL or RESTART would reissue the values that
+ * clients took in between. A sequence with CYCLE has no forward direction, so it is an error if one
+ * is behind its target. With CACHE, the import waits until the leases of earlier blocks expire.
  */
 @NullMarked
 package io.nextval.server.cli.importing;

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.local;
 
-import io.nextval.server.cli.ClassArchiveTraining;
 import io.nextval.server.config.StartupException;
 
 import java.io.IOException;
@@ -13,9 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The classes that nodes and commands load, in a file of the distribution that JVMs map into their
- * memory: a node then needs half as much of a processor to start. It is good for one build and one
- * version of Java; a JVM that it does not fit ignores it.
+ * The class data sharing (CDS) archive of the distribution, which halves the CPU time that a node
+ * needs to start. It is valid for one build and one Java version; any other JVM ignores it.
  */
 public final class ClassArchive {
     /** Set by bin/nextval: where the file is or would be. */
@@ -35,28 +33,30 @@ public final class ClassArchive {
     }
 
     /**
-     * Writes the file anew, for this process's Java.
+     * Writes the archive for the Java version of this process.
      *
-     * @throws StartupException if that does not work, with the reason
+     * @param training a main class that loads the classes to archive
+     * @throws StartupException if the archive cannot be written
      */
-    public static Path write() throws IOException, InterruptedException {
+    public static Path write(Class<?> training) throws IOException, InterruptedException {
         String name = System.getProperty(PROPERTY, "");
-        String home = System.getProperty(ServerProcess.HOME_PROPERTY, "");
+        String home = System.getProperty(LaunchSettings.HOME_PROPERTY, "");
         if (name.isEmpty() || home.isEmpty()) {
             throw new StartupException(
                     StartupException.EXIT_USAGE,
-                    "this works by bin/nextval of a distribution only");
+                    "prepare must be run through bin/nextval of an unpacked distribution");
         }
         Path file = Path.of(name);
         if (!Files.isWritable(file.toAbsolutePath().getParent())) {
             throw new StartupException(
                     StartupException.EXIT_FAILURE,
-                    file.getParent() + " cannot be written; run this as its owner");
+                    file.getParent()
+                            + " is not writable; run this command as the owner of that directory");
         }
         Path unfinished = Path.of(name + "." + ProcessHandle.current().pid());
         Path output = Files.createTempFile("nextval-prepare", ".log");
         try {
-            if (!train(home, unfinished, output) || !Files.exists(unfinished)) {
+            if (!train(training, home, unfinished, output) || !Files.exists(unfinished)) {
                 throw new StartupException(
                         StartupException.EXIT_FAILURE,
                         "Java could not write "
@@ -76,7 +76,7 @@ public final class ClassArchive {
         }
     }
 
-    private static boolean train(String home, Path to, Path output)
+    private static boolean train(Class<?> training, String home, Path to, Path output)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -84,7 +84,7 @@ public final class ClassArchive {
         command.add("-XX:TieredStopAtLevel=1"); // it ends before better code would pay
         command.addAll(List.of("-XX:ArchiveClassesAtExit=" + to, "-Xlog:cds=error"));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.add(ClassArchiveTraining.class.getName());
+        command.add(training.getName());
         Process process =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)

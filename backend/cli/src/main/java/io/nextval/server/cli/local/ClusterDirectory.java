@@ -12,13 +12,13 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * The directory of a cluster on this machine: data and logs of its nodes.
+ * The directory that holds the data and log files of a local cluster.
  *
- * @param temporary true if the directory was made for one run, and is deleted after it
+ * @param temporary true if it was created for one run and is deleted afterwards
  */
 public record ClusterDirectory(Path path, boolean temporary) {
 
-    /** The given directory, made if it is missing; for null a new temporary one. */
+    /** Creates the given directory if it is missing, or a temporary directory for null. */
     public static ClusterDirectory of(@Nullable Path given) throws IOException {
         if (given == null) {
             return new ClusterDirectory(Files.createTempDirectory("nextval-"), true);
@@ -36,7 +36,7 @@ public record ClusterDirectory(Path path, boolean temporary) {
             try {
                 delete(true);
             } catch (IOException e) {
-                // What is left lies in the system's directory for temporary files.
+                // The remaining files are in the system's temporary directory.
             }
         }
     }
@@ -44,7 +44,7 @@ public record ClusterDirectory(Path path, boolean temporary) {
     /** Empties a temporary directory. */
     void clear() throws IOException {
         if (!temporary) {
-            throw new IllegalStateException(path + " is not ours to empty");
+            throw new IllegalStateException(path + " is not a temporary directory");
         }
         delete(false);
     }

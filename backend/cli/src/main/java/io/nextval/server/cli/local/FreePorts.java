@@ -33,26 +33,33 @@ final class FreePorts {
         }
         if (ports.size() < count) {
             throw new IllegalStateException(
-                    "no "
+                    "could not find "
                             + count
-                            + " free ports in "
+                            + " free ports between "
                             + FIRST
-                            + "…"
+                            + " and "
                             + LAST
-                            + " after "
+                            + " in "
                             + TRIES_MAX
-                            + " tries");
+                            + " attempts");
         }
         return ports;
     }
 
     private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(loopback(), port));
+        try {
+            probe(port);
             return true;
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** Binds the port and releases it at once; the exception tells why it is unavailable. */
+    static void probe(int port) throws IOException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(loopback(), port));
         }
     }
 

@@ -1,9 +1,12 @@
 package io.nextval.server.cli.local;
 
 import io.nextval.server.cli.connect.NodeProbe;
+import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.Topology;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A cluster of server processes on this machine, for {@code demo} and {@code bench}. However this
- * process ends, its servers end too; a temporary directory is deleted after them when this process
- * ends in good order.
+ * A cluster of server processes on this machine, for {@code demo} and {@code bench}. The servers
+ * stop when this process exits, even if it is killed; a temporary directory is deleted only on an
+ * orderly exit. A server that exits after the start is not restarted.
  */
 public final class LocalCluster implements AutoCloseable {
     private static final long READY_MILLIS_MAX = 180_000;
@@ -35,34 +38,58 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Starts the nodes and waits until each of them answers and every group has a leader.
+     * Starts the nodes and waits until all of them respond and every group has a leader.
      *
-     * @throws StartupException if one of them ends, or if it takes too long
+     * @param firstPort the first of the fixed ports, see {@link ClusterLayout#onFixedPorts}; null
+     *     for the ports stored in the directory, or free ones if it is new
+     * @throws StartupException if the arguments conflict with the stored layout, a port is in use,
+     *     a node exits, or the start times out
      */
-    public static LocalCluster start(ClusterDirectory directory, int nodes) throws IOException {
+    public static LocalCluster start(
+            ClusterDirectory directory, int nodes, @Nullable Integer firstPort) throws IOException {
         Path path = directory.path();
-        if (ClusterLayout.isIn(path)) {
-            ClusterLayout layout = ClusterLayout.read(path);
-            if (layout.members().size() != nodes) {
+        ClusterLayout stored = ClusterLayout.isIn(path) ? ClusterLayout.read(path) : null;
+        if (stored != null && stored.members().size() != nodes) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    "the cluster in "
+                            + path
+                            + " has "
+                            + stored.members().size()
+                            + " nodes, not "
+                            + nodes
+                            + "; use the same --nodes or another --data");
+        }
+        if (firstPort != null) {
+            ClusterLayout layout = ClusterLayout.onFixedPorts(nodes, firstPort);
+            if (stored != null && !stored.equals(layout)) {
                 throw new StartupException(
                         StartupException.EXIT_USAGE,
-                        "the cluster in "
+                        "--port "
+                                + firstPort
+                                + " conflicts with the cluster in "
                                 + path
-                                + " has "
-                                + layout.members().size()
-                                + " nodes, not "
-                                + nodes
-                                + "; give the same --nodes or another --data");
+                                + ", which was created at "
+                                + stored.url()
+                                + "; omit --port to keep its ports, or use another --data");
             }
-            return started(directory, layout);
+            // Check first, so that a failed start does not tie the directory to these ports.
+            checkPortsFree(layout, stored == null);
+            if (stored == null) {
+                layout.write(path);
+            }
+            return started(directory, layout, true);
+        }
+        if (stored != null) {
+            return started(directory, stored, false);
         }
         for (int i = 1; ; i++) {
             ClusterLayout layout = ClusterLayout.onFreePorts(nodes);
             layout.write(path);
             try {
-                return started(directory, layout);
+                return started(directory, layout, false);
             } catch (StartupException e) {
-                // Somebody else took a port between our look and the server's: look again.
+                // Another process took a port before the server bound it: pick new ports.
                 if (e.exitCode() != StartupException.EXIT_ADDRESS
                         || i == PORT_TRIES
                         || !directory.temporary()) {
@@ -73,12 +100,40 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private static LocalCluster started(ClusterDirectory directory, ClusterLayout layout)
+    private static void checkPortsFree(ClusterLayout layout, boolean newCluster) {
+        for (ClusterLayout.Member member : layout.members()) {
+            for (HostPort address :
+                    List.of(
+                            member.client(),
+                            member.raft(),
+                            member.http(),
+                            member.fixedPostgres())) {
+                try {
+                    FreePorts.probe(address.port());
+                } catch (IOException e) {
+                    throw new StartupException(
+                            StartupException.EXIT_ADDRESS,
+                            "node "
+                                    + member.id()
+                                    + " cannot listen on "
+                                    + address
+                                    + ": "
+                                    + e.getMessage()
+                                    + "; free that port, or use another --port"
+                                    + (newCluster ? "" : " with another --data"),
+                            e);
+                }
+            }
+        }
+    }
+
+    private static LocalCluster started(
+            ClusterDirectory directory, ClusterLayout layout, boolean fixedPorts)
             throws IOException {
         LocalCluster cluster = new LocalCluster(directory, layout);
         Runtime.getRuntime().addShutdownHook(cluster.closeAtExit);
         try {
-            cluster.startServers();
+            cluster.startServers(fixedPorts);
             cluster.awaitReady();
             return cluster;
         } catch (IOException | RuntimeException e) {
@@ -101,17 +156,18 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private synchronized void startServers() throws IOException {
+    private synchronized void startServers(boolean fixedPorts) throws IOException {
         for (ClusterLayout.Member member : layout.members()) {
             if (stopped) {
                 return;
             }
-            servers.add(
-                    ServerProcess.start(
-                            layout,
-                            member,
-                            directory.path(),
-                            servers.isEmpty() ? ClusterLayout.anotherAddress() : null));
+            HostPort postgres = null;
+            if (fixedPorts) {
+                postgres = member.fixedPostgres();
+            } else if (servers.isEmpty()) {
+                postgres = ClusterLayout.anotherAddress();
+            }
+            servers.add(ServerProcess.start(layout, member, directory.path(), postgres));
         }
     }
 
@@ -156,7 +212,7 @@ public final class LocalCluster implements AutoCloseable {
                         server.exitCode() == 0 ? StartupException.EXIT_FAILURE : server.exitCode(),
                         "node "
                                 + server.member().id()
-                                + " ended with exit code "
+                                + " exited with code "
                                 + server.exitCode()
                                 + ":"
                                 + System.lineSeparator()

@@ -1,20 +1,21 @@
 package io.nextval.server.cli.local;
 
-import io.nextval.server.Main;
-import io.nextval.server.cli.Logging;
-import io.nextval.server.cli.ServerCommand;
 import io.nextval.server.cluster.bootstrap.SequencerGroups;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.config.Setting;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,11 +23,9 @@ import java.util.concurrent.TimeUnit;
  * path. It stops when this process ends, even by SIGKILL. What it prints goes to a file.
  */
 public final class ServerProcess {
-    /** Set by bin/nextval: the directory of the distribution. */
-    public static final String HOME_PROPERTY = "nextval.home";
-
     private static final String OPTIONS_VARIABLE = "NEXTVAL_JAVA_OPTS";
     private static final int LOG_LINES_SHOWN = 8;
+    private static final String CONFIG_SUFFIX = ".properties";
 
     /**
      * Ctrl-C reaches every process of the terminal, but is meant for the prompt. What is ignored
@@ -50,9 +49,9 @@ public final class ServerProcess {
     }
 
     /**
-     * Starts it.
+     * Writes the {@link #configFile} and starts the process.
      *
-     * @param postgres where PostgreSQL's clients may connect; null for nowhere
+     * @param postgres the address for PostgreSQL clients, or null to disable that endpoint
      */
     static ServerProcess start(
             ClusterLayout layout,
@@ -67,20 +66,15 @@ public final class ServerProcess {
         command.addAll(
                 SequencerGroups.optionsOnOneMachine(
                         layout.members().size(), Runtime.getRuntime().availableProcessors()));
-        command.add("-D" + Logging.FILE_PROPERTY + "=" + Logging.RESOURCE);
+        command.add("-D" + LaunchSettings.LOG_FILE_PROPERTY + "=" + LaunchSettings.LOG_RESOURCE);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        command.add(mainClass());
-        command.addAll(List.of(ServerCommand.NAME, "--id", member.id()));
-        command.addAll(List.of("--data", directory.resolve(member.id()).toString()));
-        command.addAll(List.of("--listen", member.client().toString()));
-        command.addAll(List.of("--raft", member.raft().toString()));
-        command.addAll(List.of("--http", member.http().toString()));
+        command.addAll(List.of(LaunchSettings.MAIN_CLASS, "server"));
+        Map<Setting, String> settings = layout.settings(member, directory);
         if (postgres != null) {
-            command.addAll(List.of("--postgres", postgres.toString()));
+            settings.put(Setting.POSTGRES, postgres.toString());
         }
-        if (!layout.peers().isEmpty()) {
-            command.addAll(List.of("--peers", layout.peers()));
-        }
+        settings.forEach((setting, value) -> command.addAll(List.of(setting.option(), value)));
+        writeConfigFile(directory.resolve(member.id() + CONFIG_SUFFIX), settings);
         command.addAll(List.of("--exit-with-parent", Long.toString(ProcessHandle.current().pid())));
         Path log = directory.resolve(member.id() + ".log");
         ProcessBuilder builder = new ProcessBuilder(command);
@@ -92,13 +86,19 @@ public final class ServerProcess {
         return new ServerProcess(member, log, process, postgres);
     }
 
-    private static String mainClass() {
-        return Main.class.getName();
+    private static void writeConfigFile(Path file, Map<Setting, String> settings)
+            throws IOException {
+        Properties properties = new Properties();
+        settings.forEach((setting, value) -> properties.setProperty(setting.key(), value));
+        try (Writer out = Files.newBufferedWriter(file)) {
+            properties.store(
+                    out, "For nextval server --config. Overwritten when the cluster starts.");
+        }
     }
 
     private static List<String> jvmOptions(int nodes) {
         List<String> options = new ArrayList<>();
-        String home = System.getProperty(HOME_PROPERTY);
+        String home = System.getProperty(LaunchSettings.HOME_PROPERTY);
         if (home != null) {
             options.add("@" + Path.of(home, "conf", "server.jvm.options"));
             if (nodes > 1) {
@@ -110,7 +110,7 @@ public final class ServerProcess {
             if (more != null && !more.isBlank()) {
                 options.addAll(List.of(more.strip().split("\\s+", -1)));
             }
-            options.add("-D" + HOME_PROPERTY + "=" + home);
+            options.add("-D" + LaunchSettings.HOME_PROPERTY + "=" + home);
             return options;
         }
         for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
@@ -136,6 +136,13 @@ public final class ServerProcess {
 
     public Path log() {
         return log;
+    }
+
+    /**
+     * The file with this node's settings, for restarting it with {@code nextval server --config}.
+     */
+    public Path configFile() {
+        return log.resolveSibling(member.id() + CONFIG_SUFFIX);
     }
 
     boolean isAlive() {

@@ -239,7 +239,7 @@ public final class PairFile {
                                     + cell
                                     + "; export it again, with all digits"
                             : LogText.quoted(cell)
-                                    + " is not a whole number of 64 bits; check --number-column");
+                                    + " is not a 64-bit integer; check --number-column");
         }
         String proven = Cells.thousandsSeparator(cell);
         String ambiguous = Cells.ambiguousSeparator(cell);

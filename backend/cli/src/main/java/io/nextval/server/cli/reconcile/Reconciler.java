@@ -93,9 +93,9 @@ public final class Reconciler {
         for (Pair pair : pairs) {
             Long number = known.numberOf(KeyId.hash(pair.key()));
             if (number != null && number != pair.number()) {
-                conflict(pair, "the key has number " + number + " here");
+                conflict(pair, "the key already has number " + number + " in the cluster");
             } else if (number == null && !definition.cycle() && known.hasNumber(pair.number())) {
-                conflict(pair, "the number has another key here");
+                conflict(pair, "the number already has another key in the cluster");
             } else if (number == null) {
                 unknown.add(pair);
             }

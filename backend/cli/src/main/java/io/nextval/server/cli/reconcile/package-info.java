@@ -1,7 +1,7 @@
 /**
- * What {@code nextval reconcile} does: {@link io.nextval.server.cli.reconcile.PairFile} reads the
- * (key, number) pairs that an application has stored, and {@link
- * io.nextval.server.cli.reconcile.Reconciler} gives them to a sequence. One thread.
+ * Implements {@code nextval reconcile}. {@link PairFile} reads the pairs of idempotency key and
+ * number that an application has stored, and {@link Reconciler} loads them into a sequence.
+ * Single-threaded.
  */
 @NullMarked
 package io.nextval.server.cli.reconcile;

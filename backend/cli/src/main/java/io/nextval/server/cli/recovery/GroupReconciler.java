@@ -19,12 +19,14 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Brings together what the groups of one directory say of one another. Each log ends at a place of
- * its own, so a group may know of tasks, users and schemas that the catalog has not heard of, or
- * have missed the end of a task. Left so, locks would stay for ever, and an id could come again.
+ * Makes the replayed Raft groups consistent with each other. {@link Recovery} calls it once.
+ *
+ * <p>Each log ends at a different point, so a group may refer to cross-group transactions
+ * ("tasks"), users and schemas that the catalog lacks, or may have missed the end of a transaction.
+ * Without repair, locks would be held forever and ids could be reused.
  */
 final class GroupReconciler {
-    /** As many users, schemas and tasks may have been made after the catalog's last entry. */
+    /** How many users, schemas and tasks may have been created after the catalog's last entry. */
     private static final int IDS_SKIPPED = 1000;
 
     private final OfflineGroup catalog;
@@ -39,9 +41,9 @@ final class GroupReconciler {
     }
 
     /**
-     * Takes every task to its end.
+     * Commits or aborts every unfinished task.
      *
-     * @param decisions what is known of those that the catalog has finished
+     * @param decisions by task id, whether a task that the catalog has finished was committed
      */
     void endTasks(Map<Long, Boolean> decisions) {
         TaskInfo open = catalog.state().currentTask();
@@ -69,7 +71,7 @@ final class GroupReconciler {
         catalog.apply(new Command.CompleteTask(task.id()));
     }
 
-    /** A group that refuses has finished the task before. */
+    /** A group that refuses to prepare has already finished the task. */
     private static Finding prepare(OfflineGroup group, Command prepare) {
         return group.apply(prepare) instanceof Answer.Prepared prepared
                 ? prepared.finding()
@@ -81,19 +83,19 @@ final class GroupReconciler {
     }
 
     /**
-     * Leaves this node alone in the catalog, which must know whoever is in a group. The others are
-     * told that they were removed, should they come back and find it.
+     * Makes this node the only one in the catalog, which must list every member of a group. If
+     * another node comes back and connects, it is told that it was removed.
      *
-     * @param alone the node with the directory of the new cluster
+     * @param survivor the node of the new cluster
      */
-    void replaceNodes(NodeRecord alone) {
+    void replaceNodes(NodeRecord survivor) {
         for (NodeRecord node : catalog.state().nodes()) {
             catalog.apply(new Command.ForgetNode(node.id(), node.incarnation()));
         }
-        catalog.apply(new Command.RecordNode(alone));
+        catalog.apply(new Command.RecordNode(survivor));
     }
 
-    /** Uses up ids that lost entries of the catalog may have given, and that a group may know. */
+    /** Consumes the ids that lost catalog entries may have assigned, and that a group may hold. */
     void skipIds() {
         for (int i = 0; i < IDS_SKIPPED; i++) {
             String name = "skipped-" + UUID.randomUUID();
@@ -110,7 +112,10 @@ final class GroupReconciler {
         }
     }
 
-    /** Creates the schemas that sequences are in and the catalog does not have; their names. */
+    /**
+     * Creates the schemas that contain sequences but are missing from the catalog, and returns
+     * their names.
+     */
     Set<String> createSchemas() {
         Set<String> known = new HashSet<>();
         for (SchemaInfo schema : catalog.state().schemas()) {

@@ -33,7 +33,8 @@ final class OfflineGroup {
         if (answer instanceof Answer.Registered registered) {
             return registered.registration();
         }
-        throw new IllegalStateException("group " + state.group() + " takes no client: " + answer);
+        throw new IllegalStateException(
+                "group " + state.group() + " refused to register a client: " + answer);
     }
 
     GroupState state() {

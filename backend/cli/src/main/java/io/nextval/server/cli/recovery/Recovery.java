@@ -63,9 +63,9 @@ public final class Recovery {
                         .map(NodeRecord::id)
                         .filter(id -> !id.equals(node.id()))
                         .toList();
-        GroupReconciler ends = new GroupReconciler(groups);
+        GroupReconciler reconciler = new GroupReconciler(groups);
         HostPort address = node.address(); // each start tells the catalog anew
-        ends.replaceNodes(
+        reconciler.replaceNodes(
                 new NodeRecord(
                         node.id(),
                         node.newIncarnation(),
@@ -73,9 +73,9 @@ public final class Recovery {
                         address.host(),
                         0,
                         ""));
-        ends.endTasks(decisions);
-        ends.skipIds();
-        this.schemas = ends.createSchemas();
+        reconciler.endTasks(decisions);
+        reconciler.skipIds();
+        this.schemas = reconciler.createSchemas();
         for (int group = 1; group < node.groups(); group++) {
             move(groups.get(group), replays.get(group), margin);
         }
@@ -138,7 +138,7 @@ public final class Recovery {
             // Not by setval, which would forget the numbers of its keys.
             Answer answer = group.moveOn(now.fullName(), move.to(), "margin of nextval recover");
             if (!(answer instanceof Answer.Granted)) {
-                throw new IllegalStateException(move.name() + " cannot be moved on: " + answer);
+                throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
             }
             moves.add(move);
         }

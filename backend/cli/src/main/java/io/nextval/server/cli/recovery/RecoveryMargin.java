@@ -6,47 +6,49 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
 
 /**
- * How far a sequence is moved on.
+ * The safety margin that a recovery applies to one sequence.
  *
- * @param from where it was, as far as anything in the directory says
- * @param back whether its last change put it back behind {@code from}
- * @param to where it goes on
+ * @param from the furthest position that the logs show
+ * @param movedBack whether its last change moved the sequence back from that position
+ * @param to the position at which the sequence continues
  */
-record RecoveryMargin(SequenceInfo from, boolean back, Position to) {
+record RecoveryMargin(SequenceInfo from, boolean movedBack, Position to) {
 
     /**
-     * Moves on by the margin, and by a block more if drivers reserve any: one entry that is missing
-     * may have reserved that many.
+     * Skips the margin, plus one block if drivers cache blocks: a single lost log entry may have
+     * reserved a whole block.
      *
-     * @param now what the log says last
-     * @param furthest the same, or where it was before its last changes
+     * @param current the state at the end of the log
+     * @param furthest the same, or the state before the last changes if that was further
      */
-    static RecoveryMargin of(SequenceInfo now, SequenceInfo furthest, long margin) {
-        SequenceDefinition definition = now.definition();
+    static RecoveryMargin of(SequenceInfo current, SequenceInfo furthest, long margin) {
+        SequenceDefinition definition = current.definition();
         long block = definition.cache() > 1 && !definition.ordered() ? definition.cache() : 0;
-        long least = definition.minValue();
-        long greatest = definition.maxValue();
-        long last = Math.max(least, Math.min(greatest, furthest.lastValue()));
+        long min = definition.minValue();
+        long max = definition.maxValue();
+        long last = Math.max(min, Math.min(max, furthest.lastValue()));
         boolean called = furthest.isCalled() || last != furthest.lastValue();
-        long by = margin > Long.MAX_VALUE - block ? Long.MAX_VALUE : margin + block;
+        long skip = margin > Long.MAX_VALUE - block ? Long.MAX_VALUE : margin + block;
         return new RecoveryMargin(
-                furthest, !furthest.equals(now), Position.of(definition, last, called, by));
+                furthest, !furthest.equals(current), Position.of(definition, last, called, skip));
     }
 
     String name() {
         return new SequenceName(from.schema(), from.name()).qualified();
     }
 
-    /** What happened to it that its owner must know; empty if it moved on as all do. */
+    /** A warning for the operator; empty if the sequence simply advanced. */
     String remark() {
         SequenceDefinition definition = from.definition();
         if (to.ended()) {
             String end = definition.increment() > 0 ? "MAXVALUE " : "MINVALUE ";
             long limit = definition.increment() > 0 ? definition.maxValue() : definition.minValue();
-            return "has no numbers left before its " + end + limit + "; see ALTER SEQUENCE";
+            return "is exhausted at its " + end + limit + "; widen its range with ALTER SEQUENCE";
         } else if (definition.cycle()) {
-            return "cycles, and goes on within its cycle";
+            return "has CYCLE, and continues within its cycle";
         }
-        return back ? "was put back by its last change, which may not have counted" : "";
+        return movedBack
+                ? "was moved backward by its last change, which may not have been" + " committed"
+                : "";
     }
 }

@@ -54,7 +54,7 @@ public final class RecoveryReport {
                                 out.println(
                                         "  group "
                                                 + group
-                                                + " has a snapshot and no log: all after "
+                                                + " has a snapshot but no log: everything after "
                                                 + written(written, now)
                                                 + ", is lost"));
         for (RecoveryMargin move : moves) {
@@ -63,10 +63,13 @@ public final class RecoveryReport {
             }
         }
         for (String name : recovery.dropped()) {
-            out.println("  " + name + " was dropped by one of the last statements, and stays so");
+            out.println(
+                    "  "
+                            + name
+                            + " was dropped by one of the last statements, and is not restored");
         }
         for (String schema : recovery.schemas()) {
-            out.println("  the schema " + schema + " is made again for the sequences in it");
+            out.println("  the schema " + schema + " is recreated, because it contains sequences");
         }
     }
 

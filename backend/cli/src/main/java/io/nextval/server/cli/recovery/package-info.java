@@ -1,12 +1,12 @@
 /**
- * {@code nextval recover}: the directory that is left of a cluster becomes a cluster of one node.
- * {@code Recovery} reads each group by {@code Replay}, from the surviving node that has the newest
- * log, has {@code GroupReconciler} bring the groups together, moves the sequences on and has the
- * directory exchanged.
+ * Implements {@code nextval recover}, which turns a surviving data directory into a single-node
+ * cluster. {@link Recovery} replays each Raft group from the survivor with the newest log ({@link
+ * Replay}), makes the groups consistent ({@link GroupReconciler}), advances the sequences, and
+ * replaces the contents of the directory.
  *
- * <p>What is dangerous: numbers that the directory has never heard of. Only the margin stands
- * between them and those that are handed out next. And survivors that start again as the old
- * cluster: so their logs are accepted only from retired directories.
+ * <p>Two things can cause duplicates. First, the old cluster may have issued numbers that no
+ * surviving log contains; only the margin protects against those. Second, survivors could restart
+ * as the old cluster; their logs are therefore accepted only from retired directories.
  */
 @NullMarked
 package io.nextval.server.cli.recovery;

@@ -15,9 +15,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which sequences end soon, and which of them so soon that somebody must do something. */
+/** Finds the sequences that are nearly exhausted, and reports the urgent ones as problems. */
 public final class ExhaustionReport {
-    /** All sequences are looked at, which may take a while. */
+    /** The query scans all sequences, which can be slow. */
     private static final int TIMEOUT_SECONDS = 3;
 
     private static final long WEEK_SECONDS = 7 * 86_400;
@@ -28,7 +28,7 @@ public final class ExhaustionReport {
                     + " FROM nextval.sequences WHERE NOT cycle AND (percent_used >= 90 OR"
                     + " seconds_left_by_day_rate < 2592000) ORDER BY percent_used DESC LIMIT 10";
 
-    /** For nodes of older versions, which know no rates. */
+    /** For nodes of older versions, which do not track rates. */
     private static final String USED =
             "SELECT schema, name, percent_used, NULL AS seconds, NULL AS ends_in FROM"
                     + " nextval.sequences WHERE NOT cycle AND percent_used >= 90 ORDER BY percent_used"
@@ -37,9 +37,9 @@ public final class ExhaustionReport {
     private ExhaustionReport() {}
 
     /**
-     * Asks.
+     * Reads up to ten sequences that are 90 % used or will be exhausted within 30 days.
      *
-     * @throws SQLException if there is no answer
+     * @throws SQLException if the query fails or times out
      */
     public static List<Ending> read(Connection connection) throws SQLException {
         try {
@@ -73,7 +73,7 @@ public final class ExhaustionReport {
         return endings;
     }
 
-    /** What is not well about them. */
+    /** One problem for each sequence that is 99 % used or will be exhausted within a week. */
     static List<Problem> problems(List<Ending> endings) {
         List<Problem> problems = new ArrayList<>();
         for (Ending ending : endings) {
@@ -85,7 +85,7 @@ public final class ExhaustionReport {
                                 "sequence_ends",
                                 subject,
                                 text,
-                                "ALTER SEQUENCE … MAXVALUE gives it more numbers"));
+                                "extend its range with ALTER SEQUENCE … MAXVALUE"));
             }
         }
         return problems;
@@ -94,7 +94,7 @@ public final class ExhaustionReport {
     private static @Nullable String text(Ending ending, String subject) {
         Long seconds = ending.seconds();
         if (seconds != null && seconds > 0 && seconds < WEEK_SECONDS) {
-            return subject + " ends in " + ending.endsIn();
+            return subject + " will be exhausted in " + ending.endsIn();
         }
         return ending.percentUsed().compareTo(FULL) < 0
                 ? null

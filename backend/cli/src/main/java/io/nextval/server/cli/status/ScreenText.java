@@ -97,7 +97,7 @@ final class ScreenText {
     private List<String> problems() {
         List<String> lines = new ArrayList<>();
         if (status.well()) {
-            lines.add("all is well");
+            lines.add("the cluster is healthy");
             return lines;
         }
         boolean roomy = status.problems().size() * 2 <= height / 2;

@@ -22,18 +22,18 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a node how the cluster is, as often as it is wanted; if that node does not answer, another
- * one. One thread looks; any may close it.
+ * Reads the cluster status from one node, and fails over to the others. One thread polls; any
+ * thread may close it.
  */
 public final class StatusPoller implements AutoCloseable {
-    private static final long ENDINGS_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long EXHAUSTION_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final String url;
     private final @Nullable String user;
     private final Map<String, String> environment;
     private final ClientSettings settings;
 
-    /** Where nodes may answer; the one that did last comes first. */
+    /** The known node addresses; the one that responded last comes first. */
     private Set<HostPort> addresses;
 
     private @Nullable List<Ending> endings;
@@ -50,39 +50,40 @@ public final class StatusPoller implements AutoCloseable {
     }
 
     /**
-     * Looks.
+     * Reads the current status.
      *
-     * @param everywhere whether each node is asked itself too, for which it must be logged in to
-     * @throws StartupException if no node answers
+     * @param probeAll whether to also connect and log in to every node
+     * @throws StartupException if no node is reachable
      */
-    public ClusterStatus now(boolean everywhere) {
-        StringJoiner refusals = new StringJoiner("; ");
+    public ClusterStatus poll(boolean probeAll) {
+        StringJoiner failures = new StringJoiner("; ");
         for (HostPort address : List.copyOf(addresses)) {
             try {
                 Connection open = connected(address);
                 ClusterStatus status = StatusQueries.read(open, cluster);
                 remember(address, status);
                 boolean older = status.nodes().stream().allMatch(n -> n.activity() == null);
-                return (everywhere || older ? ClusterCheck.complete(status, settings) : status)
+                return (probeAll || older ? ClusterCheck.complete(status, settings) : status)
                         .with(endings(open));
             } catch (IOException | SQLException e) {
                 close();
-                refusals.add(address + ": " + e.getMessage());
+                failures.add(address + ": " + e.getMessage());
             }
         }
         throw new StartupException(
-                StartupException.EXIT_FAILURE, "no node of the URL answers (" + refusals + ")");
+                StartupException.EXIT_FAILURE,
+                "no node of the URL is reachable (" + failures + ")");
     }
 
-    /** The same for whoever goes on looking: if no node answers, that is what is not well. */
-    public ClusterStatus orSilence(boolean everywhere) {
+    /** Like {@link #poll}, but reports an unreachable cluster as a problem in the status. */
+    public ClusterStatus pollOrUnreachable(boolean probeAll) {
         try {
-            return now(everywhere);
+            return poll(probeAll);
         } catch (StartupException e) {
             if (e.exitCode() != StartupException.EXIT_FAILURE) {
                 throw e;
             }
-            Problem silence =
+            Problem unreachable =
                     new Problem("no_answer", "the cluster", String.valueOf(e.getMessage()), "");
             return new ClusterStatus(
                     cluster,
@@ -92,19 +93,19 @@ public final class StatusPoller implements AutoCloseable {
                     List.of(),
                     List.of(),
                     List.of(),
-                    List.of(silence));
+                    List.of(unreachable));
         }
     }
 
-    /** They change slowly, and there may be many sequences. */
+    /** Cached, because the forecasts change slowly and the query scans all sequences. */
     private List<Ending> endings(Connection open) {
         long now = System.nanoTime();
-        if (endings == null || now - endingsNanos > ENDINGS_NANOS) {
+        if (endings == null || now - endingsNanos > EXHAUSTION_REFRESH_NANOS) {
             endingsNanos = now;
             try {
                 endings = ExhaustionReport.read(open);
             } catch (SQLException e) {
-                endings = List.of(); // without a majority, of which the problems tell
+                endings = List.of(); // no quorum, which the problems already report
             }
         }
         return endings;
@@ -113,7 +114,7 @@ public final class StatusPoller implements AutoCloseable {
     private Connection connected(HostPort address) throws IOException, SQLException {
         Connection open = connection;
         if (open == null) {
-            // The driver tries for long; this tells in a moment whether somebody is there.
+            // The driver retries for a long time; the probe fails fast.
             cluster = NodeProbe.of(address, settings).welcome().clusterId().toString();
             open = ProbeSettings.target(address, url, user, environment).connect();
             connection = open;
@@ -121,7 +122,7 @@ public final class StatusPoller implements AutoCloseable {
         return open;
     }
 
-    /** Nodes that the URL does not name may be the only ones that are left one day. */
+    /** Remembers the addresses of all nodes, in case those in the URL fail. */
     private void remember(HostPort answered, ClusterStatus status) {
         Set<HostPort> known = new LinkedHashSet<>(Set.of(answered));
         known.addAll(ClusterUrl.addresses(url));
@@ -137,7 +138,7 @@ public final class StatusPoller implements AutoCloseable {
             try {
                 open.close();
             } catch (SQLException e) {
-                return; // it is of no use any more
+                return; // the connection is discarded anyway
             }
         }
     }

@@ -33,7 +33,7 @@ public final class StatusQueries {
     private static final int TIMEOUT_SECONDS = 3;
 
     /** Why a node does not answer others; a client that asks itself may know better. */
-    private static final String SILENT = "it does not answer the other nodes";
+    private static final String SILENT = "the other nodes cannot reach it";
 
     private final Connection connection;
 

@@ -145,9 +145,9 @@ public final class StatusText {
     private String learning(Node node) {
         Long behind = node.behind();
         if (behind != null && behind >= BEHIND_MIN) {
-            return String.format(Locale.ROOT, "learning: %,d entries behind", behind);
+            return String.format(Locale.ROOT, "learner, %,d entries behind", behind);
         }
-        return status.nodes().size() == 2 ? "votes once a third node has joined" : "learning";
+        return status.nodes().size() == 2 ? "learner until a third node joins" : "learner";
     }
 
     /** The groups, and below them how many more failures the weakest tolerates. */
@@ -181,7 +181,7 @@ public final class StatusText {
     }
 
     List<String> endings() {
-        Columns table = new Columns().text("ends soon").number("used", 0).text("ends in");
+        Columns table = new Columns().text("running out").number("used", 0).text("time left");
         for (Ending ending : status.endings()) {
             String endsIn = ending.endsIn();
             table.row(

@@ -1,10 +1,10 @@
 /**
- * What {@code nextval status} shows. {@code StatusQueries} reads a {@code ClusterStatus} from any
- * node that answers; {@code StatusText} makes lines of it for people, {@code StatusJson} an object
- * for programs, and {@code LiveScreen} draws the lines again and again.
+ * Implements {@code nextval status}. {@link StatusQueries} reads a {@link ClusterStatus} from any
+ * reachable node. {@link StatusText} renders it as text and {@link StatusJson} as JSON; {@link
+ * LiveScreen} redraws it for {@code --watch}.
  *
- * <p>The names in the JSON are those of the columns of the SQL views, and a promise. Nodes of older
- * versions say less; what they do not say is null, or left out of the text.
+ * <p>The JSON field names are the column names of the SQL views, and are a stable interface. Nodes
+ * of older versions report fewer fields; those are null in the JSON and omitted from the text.
  */
 @NullMarked
 package io.nextval.server.cli.status;

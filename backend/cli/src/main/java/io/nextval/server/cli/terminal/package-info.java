@@ -1,4 +1,4 @@
-/** The standard streams of a command. */
+/** The standard input, output and error of a command, and whether each is a terminal. */
 @NullMarked
 package io.nextval.server.cli.terminal;
 

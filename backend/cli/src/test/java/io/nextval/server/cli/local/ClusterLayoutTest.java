@@ -8,6 +8,8 @@ import io.nextval.server.config.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,5 +53,28 @@ final class ClusterLayoutTest {
         assertThat(FreePorts.find(27))
                 .hasSize(27)
                 .allSatisfy(port -> assertThat(port).isBetween(10_240, 32_767));
+    }
+
+    @Test
+    void givesEachNodeTenFixedPorts() {
+        ClusterLayout layout = ClusterLayout.onFixedPorts(2, 7650);
+
+        assertThat(layout.members())
+                .containsExactly(
+                        new ClusterLayout.Member("n1", 7650, 7651, 7652),
+                        new ClusterLayout.Member("n2", 7660, 7661, 7662));
+        assertThat(layout.members().get(1).fixedPostgres().port()).isEqualTo(7663);
+        assertThat(ClusterLayout.onFixedPorts(3, 65_512).members().get(2).fixedPostgres().port())
+                .isEqualTo(65_535);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 65_513, Integer.MAX_VALUE})
+    void refusesFixedPortsOutOfRange(int port) {
+        assertThatThrownBy(() -> ClusterLayout.onFixedPorts(3, port))
+                .isInstanceOfSatisfying(
+                        StartupException.class,
+                        e -> assertThat(e.exitCode()).isEqualTo(StartupException.EXIT_USAGE))
+                .hasMessageContaining("for --port; allowed: 1 to 65512");
     }
 }

@@ -48,7 +48,7 @@ final class PairFileTest {
             value = {
                 "a,1~b,1.23457E+11 # :2: a spreadsheet has rounded the number",
                 "1.23457E+11,1 # :1: a spreadsheet has rounded the key",
-                "a;1~b;2,5 # :2: \"2,5\" is not a whole number",
+                "a;1~b;2,5 # :2: \"2,5\" is not a 64-bit integer",
                 "a;1.000 # :1: the number may have a thousands separator",
                 "a,1~b,c,2 # :2: the row has 3 cells",
                 "a,1~b,2~Total,3 # :3: \"Total\" looks like a row of totals",

@@ -76,7 +76,7 @@ class ScreenTextTest {
                         List.of(),
                         List.of(),
                         List.of());
-        assertThat(ScreenText.of(well, CLOCK, 80, 24)).endsWith("all is well");
+        assertThat(ScreenText.of(well, CLOCK, 80, 24)).endsWith("the cluster is healthy");
 
         Problem silence = new Problem("no_answer", "the cluster", "no node answers", "");
         ClusterStatus gone =

@@ -30,7 +30,7 @@ class StatusTextTest {
                         n1    db1:7650  up, version 0.1.0, zone east     12,346    0.81      13       12
                         n2    db2:7650  no answer: Connection refused, zone west
                         n3    db3:7650  up, version 0.1.0, zone west          0       -       -       12
-                        n4    db4:7650  up, version 0.1.0, learning: 48,211 entries behind
+                        n4    db4:7650  up, version 0.1.0, learner, 48,211 entries behind
 
                         group    slots  leader  members   numbers/s  behind
                         catalog  -      n1      n1 n2 n3          -  n4 48,211
@@ -60,7 +60,7 @@ class StatusTextTest {
         assertThat(StatusText.of(older))
                 .contains(
                         "n1    db1:7650  up, version 0.1.0, leaving",
-                        "n2    db2:7650  up, version 0.1.0, votes once a third node has joined",
+                        "n2    db2:7650  up, version 0.1.0, learner until a third node joins",
                         "catalog  -      n1      n1               -  -",
                         "1        4096   (none)                   -  -")
                 .noneMatch(line -> line.contains("numbers/s,") || line.contains("not well"));
@@ -79,13 +79,13 @@ class StatusTextTest {
 
         assertThat(StatusText.of(found))
                 .contains(
-                        "ends soon     used  ends in",
-                        "shop.done  100.0 %  ended",
-                        "shop.full   99.2 %  -",
-                        "shop.slow   92.0 %  4 weeks",
+                        "running out     used  time left",
+                        "shop.done    100.0 %  ended",
+                        "shop.full     99.2 %  -",
+                        "shop.slow     92.0 %  4 weeks",
                         "not well: node n2 does not answer; sequence shop.done has used 100.0 % of"
                                 + " its numbers; sequence shop.full has used 99.2 % of its numbers;"
-                                + " sequence shop.fast ends in 3 days");
+                                + " sequence shop.fast will be exhausted in 3 days");
     }
 
     private static Ending ending(

@@ -66,7 +66,7 @@ final class FileImportIT {
         assertThat(first.line("bills"))
                 .isEqualTo("sequence public.bills | bills | 900 | | 911 | created");
         assertThat(first.err())
-                .contains("These have a step: pooled (50).")
+                .contains("These sequences have an INCREMENT greater than 1: pooled (50).")
                 .contains("ALTER SEQUENCE pooled INCREMENT BY 1");
         ImportRun second = ImportRun.of(dump, TO, "--margin=10", "--schema=PUBLIC");
         assertThat(second.out()).contains("1 sequence: 1 left alone");
@@ -80,7 +80,7 @@ final class FileImportIT {
             assertThat(Sql.next(cluster, "bills")).isEqualTo(1);
         }
         assertThat(ImportRun.of(dump, TO, "--schema=nowhere").err())
-                .contains("no sequences in a schema 'nowhere'; it has some in depot, public");
+                .contains("no sequences in a schema 'nowhere'; it has sequences in depot, public");
     }
 
     @ParameterizedTest
@@ -111,11 +111,11 @@ final class FileImportIT {
             value = {
                 "PGDMP^1 | is an archive of pg_dump; pg_restore -f dump.sql",
                 "PK\u0003\u0004x | is a zip file; unzip",
-                "CREATE SEQUENCE x; SELECT 'open | ends within a text that begins in line 1",
+                "CREATE SEQUENCE x; SELECT 'open | ends within a string that begins in line 1",
                 "CREATE SEQUENCE \"\u00ff\"; | the name is not in UTF-8; use --encoding",
-                "CREATE SEQUENCE \"S\"; | the name may be s here; say --dialect",
+                "CREATE SEQUENCE \"S\"; | the name in the cluster may be s; specify --dialect",
                 "CREATE SEQUENCE `s`; -- ::regclass | may be from PostgreSQL or from MariaDB",
-                "-- MariaDB dump | lacks the last line of a dump: it may be cut off",
+                "-- MariaDB dump | lacks the last line of a dump: it may be truncated",
                 "SELECT 1; | There is nothing to import in "
             })
     void saysWhatIsWrongWithAFile(String text, String message) throws Exception {
@@ -199,8 +199,8 @@ final class FileImportIT {
                 .contains("the file /nowhere/a.sql does not exist; --from takes a file, or a URL");
         assertThat(ImportRun.of(directory.toString(), TO).err()).contains("is a directory");
         assertThat(ImportRun.of(packed.toString(), TO, "--from-user=a").err())
-                .contains("--driver-jar are for a database");
+                .contains("--driver-jar apply only to a database");
         assertThat(ImportRun.of("jdbc:h2:mem:x", TO, "--dialect=h2").err())
-                .contains("--dialect and --encoding are for a file");
+                .contains("--dialect and --encoding apply only to a file");
     }
 }

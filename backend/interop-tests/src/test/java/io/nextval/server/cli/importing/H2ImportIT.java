@@ -69,9 +69,9 @@ final class H2ImportIT {
                     assertThat(run.exitCode()).isEqualTo(1);
                     assertThat(run.out())
                             .contains("4 sequences: 1 created, 3 failed")
-                            .contains("failed: the name is also that of sequence PUBLIC.same;")
-                            .contains("failed: the name is also that of sequence PUBLIC.SAME;")
-                            .contains("failed: the name has 67 bytes, and 63 are allowed");
+                            .contains("failed: the name collides with sequence PUBLIC.same;")
+                            .contains("failed: the name collides with sequence PUBLIC.SAME;")
+                            .contains("failed: the name has 67 bytes; the limit is 63");
                     ImportRun named =
                             ImportRun.of(from, to, "--column-names={table}", "--include=x*");
                     assertThat(named.out()).contains("1 sequence: 1 created");
@@ -103,17 +103,18 @@ final class H2ImportIT {
                     assertThat(run.out()).contains("6 sequences: 1 left alone, 5 failed");
                     assertThat(run.line("worn"))
                             .contains(
-                                    "failed: not read: it is at its end there, or this user may"
+                                    "failed: not read: it is exhausted in the source, or this user may"
                                             + " not");
                     assertThat(run.line("near"))
                             .endsWith(
-                                    "the margin of 6 values passes MAXVALUE 50; use a smaller"
+                                    "the margin of 6 values goes beyond MAXVALUE 50; use a smaller"
                                             + " --margin");
                     assertThat(run.line("further")).endsWith("| 7000 | 7000 | left alone");
-                    assertThat(run.line("steps")).contains("INCREMENT is 1 here and 50 there");
+                    assertThat(run.line("steps"))
+                            .contains("INCREMENT is 1 in the cluster and 50 in the source");
                     assertThat(run.line("small"))
                             .endsWith(
-                                    "its next value would be 206, and it ends here at MAXVALUE"
+                                    "its next value would be 206, but its limit in the cluster is MAXVALUE"
                                             + " 100");
                     assertThat(run.line("ring")).contains("SELECT setval('ring', 206, false)");
                     assertThat(Sql.next(cluster, "further")).isEqualTo(7000);
@@ -154,14 +155,14 @@ final class H2ImportIT {
         assertThat(driver.exitCode()).isEqualTo(2);
         assertThat(driver.err())
                 .contains(
-                        "no driver for jdbc:oracle:thin:db:1521/x; name its jar with --driver-jar")
+                        "no driver for jdbc:oracle:thin:db:1521/x; specify its jar with --driver-jar")
                 .doesNotContain("tiger");
         ImportRun jar = ImportRun.of("jdbc:x:y", to, "--driver-jar", "/nowhere/x.jar");
         assertThat(jar.err()).contains("the driver /nowhere/x.jar cannot be read");
         assertThat(ImportRun.of("jdbc:h2:mem:u", to, "--margin=-1").exitCode()).isEqualTo(2);
         assertThat(ImportRun.of("jdbc:h2:mem:u", to, "--cache=0").exitCode()).isEqualTo(2);
         assertThat(ImportRun.of("jdbc:h2:mem:u", to, "--column-names=id").err())
-                .contains("a text with {table}");
+                .contains("a pattern that contains {table}");
         assertThat(ImportRun.of("jdbc:h2:mem:u", to).err()).contains("There is nothing to import");
         ImportRun file = ImportRun.of("jdbc:h2:mem:u", to, "--from-password-file=/nowhere/p");
         assertThat(file.exitCode()).isEqualTo(2);

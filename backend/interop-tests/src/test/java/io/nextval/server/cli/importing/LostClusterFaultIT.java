@@ -57,12 +57,14 @@ final class LostClusterFaultIT {
                 ImportRun lost = run.awaitEnd();
                 assertThat(lost.exitCode()).as(lost.out() + lost.err()).isEqualTo(1);
                 assertThat(lost.err())
-                        .contains("The cluster was lost on the way.")
+                        .contains("The connection to the cluster was lost.")
                         .contains("run the same import again")
                         .doesNotContain("\tat ");
                 assertThat(lost.out()).contains("41 sequences: 20 created, 1 failed, 20 not tried");
                 assertThat(lost.line("middle"))
-                        .contains("failed: it was moved on, but drivers may serve values of blocks")
+                        .contains(
+                                "failed: the sequence was advanced, but drivers may"
+                                        + " serve values from cached blocks")
                         .contains("(08");
                 assertThat(lost.line("z1")).endsWith("| | | not tried");
             }

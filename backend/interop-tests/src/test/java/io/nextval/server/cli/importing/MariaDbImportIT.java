@@ -109,7 +109,7 @@ final class MariaDbImportIT {
         assertThat(first.out()).contains("7 sequences: 5 created, 2 failed");
         assertThat(first.line("tiny_id_seq"))
                 .endsWith(
-                        "| 120 | | | failed: the margin of 20 values passes MAXVALUE 127; use a"
+                        "| 120 | | | failed: the margin of 20 values goes beyond MAXVALUE 127; use a"
                                 + " smaller --margin");
         assertThat(first.line("huge_id_seq"))
                 .contains("failed: its next value")
@@ -178,7 +178,7 @@ final class MariaDbImportIT {
     void asksForASchemaWhereTheUrlHasNone() {
         ImportRun run = ImportRun.of(server + PLAIN + ADMIN, TO);
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("has no schema; name one with --schema");
+        assertThat(run.err()).contains("has no schema; specify one with --schema");
     }
 
     @Test

@@ -169,7 +169,7 @@ final class PasswordFaultIT {
         for (String option : List.of("--from-password=hush", "--password=hush", "-W=hush")) {
             ImportRun run = run(Map.of(), arguments(option));
             assertThat(run.exitCode()).isEqualTo(2);
-            assertThat(run.err()).contains("it takes no value").doesNotContain("hush");
+            assertThat(run.err()).contains("this option takes no value").doesNotContain("hush");
         }
     }
 

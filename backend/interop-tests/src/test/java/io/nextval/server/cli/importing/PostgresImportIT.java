@@ -163,7 +163,8 @@ final class PostgresImportIT {
                 "SELECT setval('ends.worn', 5)");
         ImportRun run = run("ends", "--margin", "0");
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.line("worn")).endsWith("failed: it is at its end there, MAXVALUE 5");
+        assertThat(run.line("worn"))
+                .endsWith("failed: it is exhausted in the source, at MAXVALUE 5");
     }
 
     @Test
@@ -198,7 +199,9 @@ final class PostgresImportIT {
         ImportRun run = ImportRun.of(as, TO, "--schema", "rights");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.line("hidden"))
-                .contains("failed: not read: no SELECT on it for this user; grant it there");
+                .contains(
+                        "failed: not read: this user lacks the SELECT privilege on it;"
+                                + " grant it in the source");
         assertThat(run.line("secret_id_seq"))
                 .contains("rights.secret.id cannot be compared")
                 .contains("permission denied")

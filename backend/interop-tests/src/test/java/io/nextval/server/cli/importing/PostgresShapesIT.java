@@ -193,9 +193,9 @@ final class PostgresShapesIT {
                     assertThat(run.exitCode()).isEqualTo(1);
                     assertThat(run.out())
                             .contains("3 sequences: 1 created, 2 failed")
-                            .contains("failed: the name is also that of sequence west.orders;")
-                            .contains("failed: the name is also that of sequence east.orders;")
-                            .contains("into schemas of their own");
+                            .contains("failed: the name collides with sequence west.orders;")
+                            .contains("failed: the name collides with sequence east.orders;")
+                            .contains("into separate schemas");
                     assertThat(Sql.next(cluster, "only")).isEqualTo(300);
                     intoSchemasOfTheirOwn(from);
                 });
@@ -254,7 +254,7 @@ final class PostgresShapesIT {
                     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(1);
                     assertThat(run.out()).contains("6 sequences: 5 created, 1 failed");
                     assertThat(run.line("small_id_seq"))
-                            .endsWith("failed: it is at its end there, MAXVALUE 32767");
+                            .endsWith("failed: it is exhausted in the source, at MAXVALUE 32767");
                     assertThat(Sql.next(cluster, "never_used_id_seq")).isEqualTo(1);
                     assertThat(Sql.next(cluster, "emptied_id_seq")).isEqualTo(8);
                     assertThat(Sql.next(cluster, "parted_id_seq")).isEqualTo(901);

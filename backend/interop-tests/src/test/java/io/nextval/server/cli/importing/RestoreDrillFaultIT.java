@@ -86,7 +86,7 @@ final class RestoreDrillFaultIT {
                                             pairs.toString(),
                                             "--key-column=order_id")
                                     .out())
-                    .contains("loaded: 29; known already: 40");
+                    .contains("loaded: 29; already known: 40");
 
             try (Connection cluster = DriverManager.getConnection(url)) {
                 invoice(cluster, shop, 1, 80); // Every order is retried, and ten are new.

@@ -1,11 +1,11 @@
 /**
- * The rows of a result as text: a table as psql prints it, a block for each row, CSV or JSON.
- * {@code SqlSession} gives a JDBC result set and the {@code Display} that the person has chosen;
- * {@code ResultPrinter} picks the class that prints it.
+ * Formats the rows of a result as a psql-style table, expanded records, CSV or JSON. {@code
+ * SqlSession} passes a JDBC result set and the user's {@link Display} settings to {@link
+ * ResultPrinter}, which selects the formatter.
  *
- * <p>CSV and JSON are read by programs, so their form is a promise, also for NULL, quotes and
- * numbers of 64 bits. They print each row as it comes; a table keeps thousands to find the width of
- * its columns.
+ * <p>Programs read the CSV and JSON formats, so they are a stable interface, including NULL,
+ * quoting and 64-bit numbers. Both print each row as it arrives; a table buffers thousands of rows
+ * to compute its column widths.
  */
 @NullMarked
 package io.nextval.server.cli.console.result;

@@ -34,15 +34,18 @@ record Doubts(Dialect dialect, boolean whole, boolean rows, boolean positions) {
         }
         if (dialect.startIsOld() || whole) {
             return new Answer(
-                    false, "the file says where it starts, not how far it is; " + wayOut(column));
+                    false,
+                    "the file gives its start value but not its current position; "
+                            + wayOut(column));
         }
-        return new Answer(true, "at its start, for the file does not say how far it is");
+        return new Answer(
+                true, "assumed unused, because the file does not give its current position");
     }
 
     /** What any of these files can have at its end, whatever database it is from. */
     private static String wayOut(boolean column) {
         return "add ALTER "
                 + (column ? "TABLE … ALTER COLUMN …" : "SEQUENCE …")
-                + " RESTART WITH n; at its end";
+                + " RESTART WITH n; at the end of the file";
     }
 }

@@ -14,24 +14,20 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * What a dump or script has of sequences and numbered columns.
- *
- * @param cut whether the last line is missing that the tool writes
- */
-public record Dump(Dialect dialect, List<Found> found, boolean cut) {
+/** The sequences and auto-increment columns that a dump or script defines. */
+public record Dump(Dialect dialect, List<Found> found) {
     /**
      * Reads a text to its end.
      *
      * @param name of the file, for errors
      * @param encoding null to find it out
-     * @param said whose dialect it is; null to recognise it
+     * @param given whose dialect it is; null to recognise it
      * @throws StartupException if the dialect cannot be told
      */
     public static Dump read(
-            InputStream in, String name, @Nullable Charset encoding, @Nullable Dialect said)
+            InputStream in, String name, @Nullable Charset encoding, @Nullable Dialect given)
             throws IOException {
-        return read(in, name, encoding, said, true);
+        return read(in, name, encoding, given, true);
     }
 
     /**
@@ -43,7 +39,7 @@ public record Dump(Dialect dialect, List<Found> found, boolean cut) {
             InputStream in,
             String name,
             @Nullable Charset encoding,
-            @Nullable Dialect said,
+            @Nullable Dialect given,
             boolean columns)
             throws IOException {
         BufferedInputStream bytes = new BufferedInputStream(in);
@@ -56,7 +52,7 @@ public record Dump(Dialect dialect, List<Found> found, boolean cut) {
                     name
                             + " is not an SQL script, but XML or JSON. Import from the database itself, or from SQL that its dump or migration tool writes");
         }
-        Dialect dialect = said == null ? recognise(beginning, name) : said;
+        Dialect dialect = given == null ? recognise(beginning, name) : given;
         Tokens tokens = new Tokens(characters, dialect, name);
         Contents contents = new Contents(dialect);
         boolean any = new Statements(tokens, contents).read();
@@ -72,9 +68,10 @@ public record Dump(Dialect dialect, List<Found> found, boolean cut) {
             found.add(
                     Found.unread(
                             name
-                                    + " lacks the last line of a dump: it may be cut off; use a whole one"));
+                                    + " lacks the last line of a dump: it may be truncated; use"
+                                    + " a complete dump"));
         }
-        return new Dump(dialect, found, cut);
+        return new Dump(dialect, found);
     }
 
     private static Dialect recognise(String beginning, String name) {
@@ -87,7 +84,7 @@ public record Dump(Dialect dialect, List<Found> found, boolean cut) {
                             + dialects.stream()
                                     .map(Dialect::words)
                                     .collect(Collectors.joining(" or from "))
-                            + "; say which with --dialect");
+                            + "; specify which with --dialect");
         }
         return dialects.isEmpty() ? Dialect.STANDARD : dialects.get(0);
     }

@@ -471,7 +471,7 @@ class Lexer {
                 text.setLength(0);
                 int close = Unicode.closing(in.read());
                 while (!(in.peek() == close && in.peek(1) == '\'')) {
-                    keep(spaces.readInside("a text"));
+                    keep(spaces.readInside("a string"));
                 }
                 in.skip(2);
                 kind = Kind.STRING;
@@ -489,14 +489,14 @@ class Lexer {
         in.read();
         spaces.begin();
         while (true) {
-            char c = spaces.readInside(what == Kind.STRING ? "a text" : "a name");
+            char c = spaces.readInside(what == Kind.STRING ? "a string" : "a name");
             if (c == close) {
                 if (in.peek() != close) {
                     return;
                 }
                 in.read();
             } else if (c == '\\' && escapes) {
-                c = spaces.readInside("a text");
+                c = spaces.readInside("a string");
             }
             keep(c);
         }

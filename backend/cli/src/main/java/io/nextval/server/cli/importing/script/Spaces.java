@@ -154,7 +154,7 @@ final class Spaces {
         int matched = 0;
         while (matched < tag.length()) {
             // A tag has dollars at its ends alone, so only a dollar can begin it anew.
-            char c = readInside("a text in " + tag);
+            char c = readInside("a string in " + tag);
             matched = c == tag.charAt(matched) ? matched + 1 : c == '$' ? 1 : 0;
         }
         return true;
@@ -175,7 +175,7 @@ final class Spaces {
                             + what
                             + " that begins in line "
                             + openedAt
-                            + "; it is cut off, or --dialect has to say which database it is from");
+                            + "; the file is truncated, or you need to specify --dialect");
         }
         return (char) c;
     }

@@ -1,9 +1,7 @@
 /**
- * Reads what the dump tools of databases write, and the scripts that their consoles run, for the
- * sequences and numbered columns in it. {@link io.nextval.server.cli.importing.script.Dump} is the
- * way in, and {@link io.nextval.server.cli.importing.script.Found} what comes out. A file is read
- * once from its beginning to its end; memory is used for what it defines, never for what is in its
- * tables. One thread.
+ * Extracts sequences and auto-increment columns from the SQL dumps and scripts of other databases.
+ * {@link Dump} is the entry point, and returns one {@link Found} for each. A file is read in a
+ * single pass; memory use grows with its definitions, never with its table data. Single-threaded.
  */
 @NullMarked
 package io.nextval.server.cli.importing.script;
