@@ -76,13 +76,16 @@ public final class ServerCommand implements Callable<Integer> {
 
     private static OptionSpec option(Setting setting) {
         String defaultValue = setting.defaultValue();
+        // The default gets its own line, or picocli would break an address at its colon.
+        String[] description =
+                defaultValue.isEmpty()
+                        ? new String[] {setting.doc()}
+                        : new String[] {setting.doc(), "Default: " + defaultValue + "."};
         return OptionSpec.builder(setting.option())
                 .type(String.class)
                 .arity("1")
                 .paramLabel(setting.type().placeholder())
-                .description(
-                        setting.doc()
-                                + (defaultValue.isEmpty() ? "" : " Default: " + defaultValue + "."))
+                .description(description)
                 .build();
     }
 

@@ -81,6 +81,7 @@ final class ClusterCheck {
                                         "node " + id,
                                         "node " + id + " does not answer"));
         groups.forEach(group -> check(group, problems));
+        // Duplicates are matched by text, so the texts here must equal those of HealthChecks.
         status.problems().forEach(p -> problems.put(p.text(), p)); // these have advice
         return new ClusterStatus(
                 status.cluster(),

@@ -109,8 +109,8 @@ final class FileImportIT {
             delimiter = '|',
             quoteCharacter = '^',
             value = {
-                "PGDMP^1 | is an archive of pg_dump; pg_restore -f dump.sql",
-                "PK\u0003\u0004x | is a zip file; unzip",
+                "PGDMP^1 | is a pg_dump archive; convert it to SQL with pg_restore -f dump.sql",
+                "PK\u0003\u0004x | is a zip file; extract it with unzip",
                 "CREATE SEQUENCE x; SELECT 'open | ends within a string that begins in line 1",
                 "CREATE SEQUENCE \"\u00ff\"; | the name is not in UTF-8; use --encoding",
                 "CREATE SEQUENCE \"S\"; | the name in the cluster may be s; specify --dialect",
@@ -194,7 +194,8 @@ final class FileImportIT {
         }
         ImportRun run = ImportRun.of(packed.toString(), TO);
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("is compressed by gzip; gunzip -k " + packed);
+        assertThat(run.err())
+                .contains("is compressed with gzip; decompress it with gunzip -k " + packed);
         assertThat(ImportRun.of("/nowhere/a.sql", TO).err())
                 .contains("the file /nowhere/a.sql does not exist; --from takes a file, or a URL");
         assertThat(ImportRun.of(directory.toString(), TO).err()).contains("is a directory");
