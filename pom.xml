@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         child.project.url.inherit.append.path="false"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.nextval</groupId>
@@ -15,6 +16,19 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <url>${nextval.url}</url>
+  <developers>
+    <developer>
+      <name>The Nextval authors</name>
+      <email>${nextval.email}</email>
+    </developer>
+  </developers>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false">
+    <url>${nextval.url}</url>
+    <connection>scm:git:${nextval.git}</connection>
+    <developerConnection>scm:git:${nextval.git}</developerConnection>
+  </scm>
 
   <!-- What programs use. The rest, examples and modules of tests alone, is in the profile all. -->
   <modules>
@@ -32,6 +46,14 @@
   <properties>
     <!-- The version of Nextval: of every artifact, the driver, the server and its metrics. -->
     <revision>0.2.0</revision>
+    <!-- Maven Central requires these. The project has no public addresses yet: set them before you publish. -->
+    <nextval.url>https://nextval.invalid</nextval.url>
+    <nextval.git>https://nextval.invalid/nextval.git</nextval.git>
+    <nextval.email>maintainers@nextval.invalid</nextval.email>
+    <maven.install.skip>${unpublished}</maven.install.skip>
+    <maven.deploy.skip>${unpublished}</maven.deploy.skip>
+    <!-- True in the modules that only build or test. -->
+    <unpublished>false</unpublished>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
@@ -118,6 +140,7 @@
     <!-- build: the newest that run on JDK 17 -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <google-java-format.version>1.28.0</google-java-format.version>
   </properties>
 
@@ -580,12 +603,12 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- The pom that is installed or published: with the version in place of ${revision}. -->
+          <!-- The pom that is installed or published: self-contained, with all properties resolved. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
           <version>1.8.0</version>
           <configuration>
-            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            <flattenMode>ossrh</flattenMode>
             <updatePomFile>true</updatePomFile>
             <outputDirectory>${project.build.directory}</outputDirectory>
             <flattenedPomFilename>published-pom.xml</flattenedPomFilename>
@@ -668,6 +691,16 @@
           <version>3.8.0</version>
         </plugin>
         <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-gpg-plugin</artifactId>
+          <version>3.2.8</version>
+        </plugin>
+        <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
@@ -692,6 +725,69 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn -Prelease -DskipTests deploy: everything to publish, in target/release. -->
+      <id>release</id>
+      <properties>
+        <release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
+        <altDeploymentRepository>release::file:${release.directory}/maven</altDeploymentRepository>
+        <maven.install.skip>true</maven.install.skip>
+        <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
+        <maven.source.skip>${unpublished}</maven.source.skip>
+        <!-- -Dgpg.skip=false signs the Maven artifacts with your default key. -->
+        <gpg.skip>true</gpg.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <release>17</release>
+              <legacyMode>true</legacyMode>
+              <doclint>reference</doclint>
+              <quiet>true</quiet>
+              <detectJavaApiLink>false</detectJavaApiLink>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <notimestamp>true</notimestamp>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <profile>
       <!-- In every build but one with -DskipTests, which makes what programs use and no more; there
            it takes -Pall. -->

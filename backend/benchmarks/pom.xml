@@ -13,6 +13,7 @@
   <description>Comparisons with other databases, part of the build only with -Pbench or -Ppostgres-comparison.</description>
 
   <properties>
+    <unpublished>true</unpublished>
     <jetcd.version>0.8.6</jetcd.version>
     <grpc.version>1.76.0</grpc.version>
   </properties>

@@ -13,7 +13,7 @@
   <description>Tests only: nextval import on PostgreSQL, MariaDB, H2 and a stand-in for Oracle's catalog;
     dates and PostgreSQL's protocol, compared with PostgreSQL; PostgreSQL's clients.</description>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
     <dependencies>

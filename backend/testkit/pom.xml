@@ -12,7 +12,7 @@
   <name>Nextval test kit</name>
   <description>For Nextval's own tests: clusters of processes, fault injection, the history checker, golden files.</description>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencies>
     <dependency>

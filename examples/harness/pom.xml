@@ -10,6 +10,9 @@
   </parent>
   <artifactId>nextval-example-harness</artifactId>
   <name>Nextval examples: what their tests share</name>
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.nextval</groupId>

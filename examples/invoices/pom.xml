@@ -11,7 +11,7 @@
   <artifactId>nextval-example-invoices</artifactId>
   <name>Nextval example: invoices</name>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
     <dependencies>

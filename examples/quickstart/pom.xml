@@ -10,6 +10,9 @@
   </parent>
   <artifactId>nextval-example-quickstart</artifactId>
   <name>Nextval example: quickstart</name>
+  <properties>
+    <unpublished>true</unpublished>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>io.nextval</groupId>

@@ -13,7 +13,7 @@
   <properties>
     <!-- the whole module is a part of -Pthorough -->
     <tests.run>any() | none()</tests.run>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
     <dependencies>

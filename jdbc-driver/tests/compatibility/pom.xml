@@ -12,7 +12,7 @@
   <name>Nextval driver tests: compatibility</name>
   <description>Tests only: the packed driver in pools, tools and frameworks, on the module path and in OSGi.</description>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencies>
     <dependency>

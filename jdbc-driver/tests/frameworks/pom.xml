@@ -12,7 +12,7 @@
   <name>Nextval driver tests: frameworks</name>
   <description>Tests only: recipes for other frameworks, and the wrapping driver on PostgreSQL and MariaDB.</description>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
     <!-- Where two libraries ask for different versions; see docs/decisions/dependencies.md. -->

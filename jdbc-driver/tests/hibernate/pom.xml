@@ -20,7 +20,7 @@
   <properties>
     <!-- these modules are parts of -Pthorough -->
     <tests.run>any() | none()</tests.run>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
     <!-- Server processes are killed with one version only: it is the driver that copes with it. -->
     <excluded.tests>**/*FaultIT.java</excluded.tests>
     <!-- Whether tests write the tables of docs/hibernate.md, instead of comparing them only. -->

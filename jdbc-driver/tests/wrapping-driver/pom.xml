@@ -12,7 +12,7 @@
   <name>Nextval driver tests: wrapping driver</name>
   <description>Tests only: the wrapping driver with plain JDBC on PostgreSQL and H2.</description>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencies>
     <dependency>

@@ -13,6 +13,29 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <!-- For the libraries whose jars lack these files. -->
+      <directory>src/main/assembly/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.build.directory}/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <!-- Error messages refer to these pages. -->
+      <directory>${maven.multiModuleProjectDirectory}/docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <excludes>
+        <exclude>planted-bugs/*.patch</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <files>
     <file>
@@ -27,6 +50,11 @@
     </file>
     <file>
       <source>${maven.multiModuleProjectDirectory}/LICENSE</source>
+      <outputDirectory>.</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/main/assembly/NOTICE</source>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

@@ -10,7 +10,7 @@
   <artifactId>nextval-hibernate-6.6-tests</artifactId>
   <name>Nextval driver tests: Hibernate 6.6</name>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   <artifactId>nextval-hibernate-7-tests</artifactId>
   <name>Nextval driver tests: Hibernate 7</name>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
     <excluded.tests>none</excluded.tests>
   </properties>
   <dependencies>

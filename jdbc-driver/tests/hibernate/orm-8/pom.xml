@@ -10,7 +10,7 @@
   <artifactId>nextval-hibernate-8-tests</artifactId>
   <name>Nextval driver tests: Hibernate 8</name>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencies>
     <dependency>

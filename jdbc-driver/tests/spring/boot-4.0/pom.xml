@@ -12,7 +12,7 @@
   <name>Nextval driver tests: Spring Boot 4.0</name>
   <description>Tests only: the packed driver in applications of Spring Boot 4.0.</description>
   <properties>
-    <maven.install.skip>true</maven.install.skip>
+    <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
     <dependencies>
