@@ -2,9 +2,13 @@ package io.nextval.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.snapshot.SnapshotWriter;
@@ -46,8 +50,8 @@ final class LargeStateBench {
     private void measure(int sequences, boolean print) throws SqlException, IOException {
         state = GroupState.empty(1);
         long heapBefore = heap();
-        apply(List.of(new Command.AdoptSlots(0, 4095)));
-        Command register = new Command.RegisterClient(0, new UUID(1, 1));
+        apply(List.of(new AdoptSlotsCommand(0, 4095)));
+        Command register = new RegisterClientCommand(0, new UUID(1, 1));
         client = ((Answer.Registered) apply(List.of(register)).get(0)).registration();
         double create = create(sequences) / sequences / 1e3;
         long heap = heap() - heapBefore;
@@ -94,7 +98,7 @@ final class LargeStateBench {
             List<Command> commands = new ArrayList<>();
             for (int j = i; j < Math.min(i + COMMANDS, sequences); j++) {
                 commands.add(
-                        new Command.CreateSequence(
+                        new CreateSequenceCommand(
                                 ticket(),
                                 "public",
                                 name(j),
@@ -114,7 +118,7 @@ final class LargeStateBench {
             List<Command> commands = new ArrayList<>();
             for (int j = i; j < Math.min(i + COMMANDS, DRAWS); j++) {
                 String name = name(j * (sequences / DRAWS));
-                commands.add(new Command.NextByName(ticket(), "public", name, 1, false));
+                commands.add(new NextByNameCommand(ticket(), "public", name, 1, false));
             }
             apply(commands);
         }

@@ -3,7 +3,8 @@ package io.nextval.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
@@ -109,7 +110,7 @@ class ForeignDirectoryIT {
         Answer created =
                 cluster.ask(
                         group,
-                        new Command.CreateSequence(
+                        new CreateSequenceCommand(
                                 cluster.ticket(group),
                                 "public",
                                 "orders",
@@ -126,7 +127,7 @@ class ForeignDirectoryIT {
             Answer answer =
                     cluster.ask(
                             group,
-                            new Command.NextByName(
+                            new NextByNameCommand(
                                     cluster.ticket(group), "public", "orders", 1, true));
             assertThat(answer).isInstanceOf(Answer.Granted.class);
             assertThat(((Answer.Granted) answer).first()).isEqualTo(number);

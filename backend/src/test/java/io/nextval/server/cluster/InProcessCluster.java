@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.GroupReplica;
@@ -162,7 +163,7 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     private long register(int group) {
-        Answer answer = ask(group, new Command.RegisterClient(0, UUID.randomUUID()));
+        Answer answer = ask(group, new RegisterClientCommand(0, UUID.randomUUID()));
         assertThat(answer).isInstanceOf(Answer.Registered.class);
         return ((Answer.Registered) answer).registration();
     }

@@ -3,7 +3,7 @@ package io.nextval.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSchemaCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
@@ -38,7 +38,7 @@ class LinearizableReadIT {
                 Answer answer =
                         cluster.ask(
                                 CATALOG,
-                                new Command.CreateSchema(cluster.ticket(CATALOG), name, false));
+                                new CreateSchemaCommand(cluster.ticket(CATALOG), name, false));
                 assertThat(answer).isInstanceOf(Answer.Done.class);
 
                 ClusterView asked = cluster.views().get(i % cluster.views().size());

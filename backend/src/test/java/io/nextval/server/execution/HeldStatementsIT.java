@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Slots;
@@ -144,11 +146,11 @@ class HeldStatementsIT {
     private static void reserve(LiveNode node, long validMillis) throws Exception {
         GroupReplica replica = replica(node, "app", "a");
         Answer registered =
-                replica.order(new Command.RegisterClient(0, UUID.randomUUID()))
+                replica.order(new RegisterClientCommand(0, UUID.randomUUID()))
                         .get(30, TimeUnit.SECONDS);
         long registration = ((Answer.Registered) registered).registration();
         Command reserve =
-                new Command.Reserve(new Ticket(registration, 1, 1), "app", "a", 100, validMillis);
+                new ReserveCommand(new Ticket(registration, 1, 1), "app", "a", 100, validMillis);
         Answer answer = replica.order(reserve).get(30, TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Reserved.class);
         assertThat(((Answer.Reserved) answer).validMillis()).isEqualTo(validMillis);

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,10 @@ import java.util.stream.IntStream;
  * about leaders it asks over the wire.
  */
 public final class TestCluster implements AutoCloseable {
+    /** The refusal in the wording of this version, and of the releases. */
+    private static final Pattern UPGRADE_INCOMPLETE =
+            Pattern.compile("nodes have confirmed|nodes were seen");
+
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(90);
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
@@ -200,15 +205,15 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Has this done for the first time since an upgrade, which is refused until all nodes were seen
-     * in their new version.
+     * Retries a first use of a feature after an upgrade, which is refused until all nodes have
+     * confirmed it.
      */
     public static <T> T onceAllAreSeen(Callable<T> call) {
         AtomicReference<@Nullable T> result = new AtomicReference<>();
         await("all nodes are seen in their new version")
                 .atMost(START_LIMIT)
                 .ignoreExceptionsMatching(
-                        e -> String.valueOf(e.getMessage()).contains("nodes were seen"))
+                        e -> UPGRADE_INCOMPLETE.matcher(String.valueOf(e.getMessage())).find())
                 .until(
                         () -> {
                             result.set(call.call());

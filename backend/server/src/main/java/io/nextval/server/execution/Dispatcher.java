@@ -3,8 +3,13 @@ package io.nextval.server.execution;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.Feature;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.command.ReserveCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.config.ServerLimits;
-import io.nextval.server.consensus.raft.FeatureGate;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.Proposal;
 import io.nextval.server.endpoint.binary.Replies;
@@ -111,7 +116,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
                 statements.warmUp();
             }
         } catch (RejectedExecutionException e) {
-            LOG.debug("the node closes before it was warm", e);
+            LOG.debug("the node stopped during its warm-up", e);
         }
     }
 
@@ -124,7 +129,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     public void handle(Frame request, int requestId, Replies replies) {
         if (request instanceof Next r) {
             Command.Ticketed next =
-                    new Command.Next(r.ticket(), r.sequenceId(), r.count(), r.atomic());
+                    new NextCommand(r.ticket(), r.sequenceId(), r.count(), r.atomic());
             draw(r.group(), r.count(), next, requestId, replies);
         } else if (request instanceof NextByName r) {
             nextByName(r, requestId, replies);
@@ -143,7 +148,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         } else if (request instanceof Execute r) {
             execute(r, requestId, replies);
         } else {
-            throw new IllegalStateException("no way for " + request.getClass().getSimpleName());
+            throw new IllegalStateException("no handler for " + request.getClass().getSimpleName());
         }
     }
 
@@ -160,7 +165,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         Command command;
         try {
             long userId = actors.of(replies.client().sessionUser()).userId();
-            command = new Command.RegisterClient(userId, r.clientId());
+            command = new RegisterClientCommand(userId, r.clientId());
         } catch (SqlException e) {
             replies.reply(requestId, FailureFrames.of(e));
             return;
@@ -172,7 +177,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         Command.Ticketed command;
         try {
             command =
-                    new Command.NextByName(r.ticket(), r.schema(), r.name(), r.count(), r.atomic());
+                    new NextByNameCommand(r.ticket(), r.schema(), r.name(), r.count(), r.atomic());
         } catch (CommandFormatException e) {
             replies.reply(requestId, badName(e));
             return;
@@ -202,7 +207,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
     private void setValue(SetValue r, int requestId, Replies replies) {
         Command.Ticketed command;
         try {
-            command = new Command.SetValue(r.ticket(), r.schema(), r.name(), r.value(), r.called());
+            command = new SetValueCommand(r.ticket(), r.schema(), r.name(), r.value(), r.called());
         } catch (CommandFormatException e) {
             replies.reply(requestId, badName(e));
             return;
@@ -215,7 +220,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         Command.Ticketed command;
         try {
             command =
-                    new Command.Reserve(
+                    new ReserveCommand(
                             r.ticket(),
                             r.schema(),
                             r.name(),
@@ -288,8 +293,8 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         }
         Proposal proposal =
                 new WireProposal(command, messages, replica, postCommitActions, replies, requestId);
-        FeatureGate kind = FeatureGate.of(command);
-        if (kind == null || !replica.leading()) {
+        Feature feature = command.feature();
+        if (feature == Feature.BASE || !replica.leading()) {
             replica.propose(proposal);
             return;
         }
@@ -301,7 +306,8 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
                                     if (all) {
                                         replica.propose(proposal);
                                     } else {
-                                        replies.reply(requestId, FailureFrames.unread(kind, group));
+                                        replies.reply(
+                                                requestId, FailureFrames.unread(feature, group));
                                     }
                                 });
     }
@@ -321,7 +327,8 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
                     () -> answer(requestId, replies, () -> settle(work.get(), requestId, replies)));
         } catch (RejectedExecutionException e) {
             replies.reply(
-                    requestId, FailureFrames.overloaded("too many statements wait to be parsed"));
+                    requestId,
+                    FailureFrames.overloaded("too many statements are waiting to be parsed"));
         }
     }
 

@@ -1,7 +1,16 @@
 package io.nextval.server.execution;
 
+import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.ForDatabaseCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.SequenceInfo;
@@ -21,24 +30,24 @@ final class MemoryGate {
 
     /** Needs the state's lock; only for a node that is full. */
     static boolean grows(Command command, GroupState state) {
-        if (command instanceof Command.As as) {
+        if (command instanceof AsUserCommand as) {
             return grows(as.command(), state);
-        } else if (command instanceof Command.ForDatabase asked) {
+        } else if (command instanceof ForDatabaseCommand asked) {
             return grows(asked.command(), state);
-        } else if (command instanceof Command.Next next) {
+        } else if (command instanceof NextCommand next) {
             return keepsAccounts(state.sequenceInfo(next.sequenceId()));
-        } else if (command instanceof Command.NextByName next) {
+        } else if (command instanceof NextByNameCommand next) {
             return keepsAccounts(state.sequenceInfo(next.schema(), next.name()));
-        } else if (command instanceof Command.CreateSequence create) {
+        } else if (command instanceof CreateSequenceCommand create) {
             return state.sequenceInfo(create.schema(), create.name()) == null;
-        } else if (command instanceof Command.CommentSequence comment) {
+        } else if (command instanceof CommentSequenceCommand comment) {
             return comment.comment() != null;
-        } else if (command instanceof Command.GrantOnSequence grant) {
+        } else if (command instanceof GrantOnSequenceCommand grant) {
             return !grant.revoke();
-        } else if (command instanceof Command.BeginTask begin) {
+        } else if (command instanceof BeginTaskCommand begin) {
             return begin.task() instanceof Task.CreateSequences;
         }
-        return command instanceof Command.AddKeys || command instanceof RestoreAccounts;
+        return command instanceof AddKeysCommand || command instanceof RestoreAccountsCommand;
     }
 
     private static boolean keepsAccounts(@Nullable SequenceInfo sequence) {

@@ -14,15 +14,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Waits until nodes that were told to leave have left. No thread waits: the JVM's own timer looks
- * again and again. Any thread.
+ * Delays the answer to REMOVE NODE until the node has left. It polls on the JVM's timer and blocks
+ * no thread. Thread-safe.
  *
- * <p>Only the catalog's leader waits, for others may learn late that a node is gone, and the one
- * that leaves never does. Who asked it before it lost the lead asks the next leader, under the same
- * ticket.
+ * <p>Only the catalog's leader waits: other nodes may learn of the removal late, and the removed
+ * node never does. If the leader changes, the client retries at the next one with the same request
+ * id.
  */
 final class NodeRemovalWaiter {
-    /** Less than drivers wait, so that they are told why there is no end yet. */
+    /**
+     * Shorter than a driver's timeout, so that the client learns why the removal is not complete.
+     */
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(45);
 
     private static final long PERIOD_MILLIS = 100;
@@ -36,8 +38,10 @@ final class NodeRemovalWaiter {
     }
 
     /**
+     * For tests.
+     *
      * @param leading whether this node leads the catalog
-     * @param nodes what the catalog knows
+     * @param nodes the nodes in the catalog
      */
     NodeRemovalWaiter(BooleanSupplier leading, Supplier<List<KnownNode>> nodes, long waitNanosMax) {
         this.leading = leading;
@@ -46,10 +50,10 @@ final class NodeRemovalWaiter {
     }
 
     /**
-     * What to tell the client that had a node removed, once the node is gone or time is up; fails
-     * with {@link GroupUnavailableException} if this node leads the catalog no longer.
+     * The answer for the client, once the node has left or the time is up. Fails with {@link
+     * GroupUnavailableException} if this node no longer leads the catalog.
      *
-     * @param removed what the catalog said of it
+     * @param removed the catalog's answer to the command
      */
     CompletableFuture<Answer> end(String node, Answer removed) {
         CompletableFuture<Answer> end = new CompletableFuture<>();
@@ -86,7 +90,7 @@ final class NodeRemovalWaiter {
         return new Answer.Rejected(
                 SqlState.QUERY_CANCELED,
                 "node \"" + node + "\" has not left yet",
-                "It goes on leaving by itself.",
-                "SHOW NODES tells whether it is still there; the same statement waits again.");
+                "The removal continues in the background.",
+                "Check SHOW NODES, or repeat the statement to wait again.");
     }
 }

@@ -1,7 +1,8 @@
 package io.nextval.server.execution;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.consensus.raft.FeatureGate;
+import io.nextval.server.command.Feature;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.consensus.raft.Proposal;
@@ -12,6 +13,7 @@ import io.nextval.server.execution.statements.CountedAnswer;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
+import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
@@ -21,7 +23,6 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Registered;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
-import io.nextval.wire.Retry;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +84,9 @@ final class WireProposal implements Proposal {
         } else if (answer instanceof Answer.Held held) {
             if (!postCommitActions.hold(held, replica, this::applied)) {
                 replies.reply(
-                        requestId, FailureFrames.unknown("too many answers wait for their time"));
+                        requestId,
+                        FailureFrames.unknown(
+                                "too many statements are waiting for CACHE leases to expire"));
             }
         } else if (answer instanceof Answer.Rejected rejected) {
             refuse(rejected);
@@ -141,7 +144,7 @@ final class WireProposal implements Proposal {
             return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap());
         } else if (answer instanceof Answer.Warned w) {
             boolean readable =
-                    command instanceof Command.NumberFor
+                    command instanceof NumberForCommand
                             || replies.client().version() >= WARNED_SETVAL_VERSION;
             return readable
                     ? CountedAnswer.result(
@@ -179,14 +182,19 @@ final class WireProposal implements Proposal {
 
     private List<Notice> notices(List<NoticeText> texts) {
         return Stream.concat(
-                        texts.stream().map(t -> new Notice(t.sqlState(), messages.of(t.message()))),
+                        texts.stream()
+                                .map(
+                                        t ->
+                                                new Notice(
+                                                        t.sqlState(),
+                                                        ReplicatedTexts.reword(
+                                                                messages.of(t.message())))),
                         messages.besides().stream())
                 .toList();
     }
 
     private Failure failure(Answer.Rejected r) {
-        String message = messages.of(r.message());
-        return new Failure(r.sqlState(), Retry.NEVER, message, r.detail(), r.hint(), 0);
+        return FailureFrames.of(r, messages.of(r.message()));
     }
 
     /**
@@ -195,7 +203,7 @@ final class WireProposal implements Proposal {
      */
     @Override
     public void notLeader() {
-        if (!waited && FeatureGate.of(command) == null) {
+        if (!waited && command.feature() == Feature.BASE) {
             waited = true;
             if (replica.awaitLeader(() -> replica.propose(this))) {
                 return;
@@ -218,6 +226,7 @@ final class WireProposal implements Proposal {
     public void overloaded() {
         replies.reply(
                 requestId,
-                FailureFrames.overloaded("too many requests wait for group " + replica.group()));
+                FailureFrames.overloaded(
+                        "too many requests are waiting for group " + replica.group()));
     }
 }

@@ -1,21 +1,20 @@
 /**
- * What stands between the wire and the log. {@code Dispatcher} takes each request: draws of numbers
- * go from the event loop straight to the proposer of their group, texts to a few threads that
- * parse.
+ * Executes the requests of the binary protocol.
  *
- * <p>A text becomes a program that its driver runs from then on ({@code ProgramPlanner}), a command
- * for the log ({@code CommandPlanner}), or a query of the catalog ({@code QueryLimiter}). The
- * answer goes back by {@code WireProposal}, or by {@code HeldAnswers} where blocks of a sequence
- * with CACHE have to run out first.
+ * <p>{@link Dispatcher} receives every request. A draw goes from the event loop straight to the
+ * proposer of its group. SQL text goes to a few parser threads, where the package {@code
+ * statements} turns it into a compiled plan for the driver, a log command, or a catalog query.
+ * {@link WireProposal} sends the answer; {@link HeldAnswers} delays it while leases of a CACHE
+ * sequence are still valid.
  *
- * <p>Here it is known who asks, but what a user may do to a sequence is decided where the command
- * is applied: any check before that can be out of date. An outcome that is not known must stay
- * unknown: {@code FailureFrames} never makes a no of it.
+ * <p>This package knows the user, but privileges on a sequence are checked when the command is
+ * applied, because an earlier check could be out of date. An unknown outcome is never reported as a
+ * failure.
  *
- * <p>A program names sequences and has no ids, so any node can make it from the text alone. To look
- * up ids, a node would need the groups' state, and one that lags would say "does not exist" of a
- * sequence that was just created. The first request goes by name through the log, and its answer
- * brings the id.
+ * <p>A compiled plan (a {@code Program}) has the names of sequences, not their ids, so any node can
+ * make it from the text alone. Looking up ids would need the state of the groups, and a lagging
+ * node would deny a sequence that was just created. The first request goes through the log by name,
+ * and its answer carries the id.
  */
 @NullMarked
 package io.nextval.server.execution;

@@ -2,6 +2,8 @@ package io.nextval.server.node;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.config.Auth;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.StartupException;
@@ -110,11 +112,11 @@ final class FirstSuperuser implements AutoCloseable {
         if (verifier == null && security.auth() == Auth.SCRAM) {
             verifier = chooseVerifier();
         }
-        Answer registered = order(new Command.RegisterClient(0, clientId));
+        Answer registered = order(new RegisterClientCommand(0, clientId));
         if (registered instanceof Answer.Registered r) {
             Ticket ticket = new Ticket(r.registration(), 1, 1);
             Answer answer =
-                    order(new Command.CreateUser(ticket, security.superuser(), true, verifier));
+                    order(new CreateUserCommand(ticket, security.superuser(), true, verifier));
             LOG.info("the first user, {}: {}", security.superuser(), answer);
             if (answer instanceof Answer.Rejected rejected && users().isEmpty()) {
                 throw new StartupException(

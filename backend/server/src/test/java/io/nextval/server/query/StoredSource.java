@@ -1,7 +1,11 @@
 package io.nextval.server.query;
 
+import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.query.run.CatalogState;
 import io.nextval.server.query.run.GroupSequences;
@@ -47,9 +51,9 @@ final class StoredSource implements QuerySource {
             GroupState group = GroupState.empty(number);
             List<Command> first = new ArrayList<>();
             first.add(
-                    new Command.AdoptSlots(
+                    new AdoptSlotsCommand(
                             number == 1 ? 0 : MIDDLE, number == 1 ? MIDDLE - 1 : 4095));
-            first.add(new Command.RegisterClient(0, new UUID(0, 1)));
+            first.add(new RegisterClientCommand(0, new UUID(0, 1)));
             Answer answer = group.apply(new Batch(0, first)).get(1);
             long registration = ((Answer.Registered) answer).registration();
             for (int i = 0; i < sequences; i++) {
@@ -59,14 +63,14 @@ final class StoredSource implements QuerySource {
                         new Batch(
                                 0,
                                 List.of(
-                                        new Command.CreateSequence(
+                                        new CreateSequenceCommand(
                                                 new Ticket(registration, 2 * i + 1, 2 * i + 1),
                                                 schema,
                                                 name,
                                                 PLAIN,
                                                 false,
                                                 0),
-                                        new Command.NextByName(
+                                        new NextByNameCommand(
                                                 new Ticket(registration, 2 * i + 2, 2 * i + 2),
                                                 schema,
                                                 name,

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.NodeGroups;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
@@ -122,7 +124,7 @@ final class GrowingCluster implements AutoCloseable {
 
     /** Has the catalog note that a node is to leave. */
     void beginToRemove(String id) {
-        Answer answer = ask(0, new Command.RemoveNode(ticket(0), id));
+        Answer answer = ask(0, new RemoveNodeCommand(ticket(0), id));
         assertThat(answer).isInstanceOf(Answer.Done.class);
     }
 
@@ -186,7 +188,7 @@ final class GrowingCluster implements AutoCloseable {
     Ticket ticket(int group) {
         Long registration = registrations.get(group);
         if (registration == null) {
-            Answer answer = ask(group, new Command.RegisterClient(0, UUID.randomUUID()));
+            Answer answer = ask(group, new RegisterClientCommand(0, UUID.randomUUID()));
             registration = ((Answer.Registered) answer).registration();
             registrations.put(group, registration);
         }

@@ -6,7 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
@@ -106,11 +109,11 @@ class MembershipControllerIT {
             cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
             draw(cluster);
             Command.Ticketed three =
-                    new Command.SetReplicas(cluster.ticket(0), Replicas.explicit(3));
+                    new SetReplicasCommand(cluster.ticket(0), Replicas.explicit(3));
             assertThat(cluster.ask(0, three)).isInstanceOf(Answer.Done.class);
             cluster.awaitMembers(ORDERS, List.of("n2", "n3", "n4"), List.of("n1", "n5"));
             draw(cluster);
-            Command.Ticketed five = new Command.SetReplicas(cluster.ticket(0), 5);
+            Command.Ticketed five = new SetReplicasCommand(cluster.ticket(0), 5);
             assertThat(cluster.ask(0, five)).isInstanceOf(Answer.Done.class);
             cluster.awaitMembers(ORDERS, List.of("n1", "n2", "n3", "n4", "n5"), List.of());
             draw(cluster);
@@ -209,7 +212,7 @@ class MembershipControllerIT {
         Answer created =
                 cluster.ask(
                         ORDERS,
-                        new Command.CreateSequence(
+                        new CreateSequenceCommand(
                                 cluster.ticket(ORDERS),
                                 "public",
                                 "orders",
@@ -226,7 +229,7 @@ class MembershipControllerIT {
             Answer answer =
                     cluster.ask(
                             ORDERS,
-                            new Command.NextByName(
+                            new NextByNameCommand(
                                     cluster.ticket(ORDERS), "public", "orders", 1, true));
             assertThat(answer).isInstanceOf(Answer.Granted.class);
             assertThat(((Answer.Granted) answer).first()).isEqualTo(++last);

@@ -3,7 +3,10 @@ package io.nextval.server.cluster.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.InProcessCluster;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
@@ -98,7 +101,7 @@ class TwoPhaseCommitCoordinatorIT {
                                         new Target("public", "a" + i),
                                         new Target("public", "b" + i)),
                                 false);
-                starts.add(new Command.BeginTask(cluster.ticket(CATALOG), task));
+                starts.add(new BeginTaskCommand(cluster.ticket(CATALOG), task));
             }
             starts.forEach(start -> cluster.ask(CATALOG, start));
             cluster.stop(cluster.leader(CATALOG));
@@ -112,7 +115,7 @@ class TwoPhaseCommitCoordinatorIT {
     }
 
     private static Answer run(InProcessCluster cluster, Task task) {
-        return outcome(cluster, new Command.BeginTask(cluster.ticket(CATALOG), task));
+        return outcome(cluster, new BeginTaskCommand(cluster.ticket(CATALOG), task));
     }
 
     /** As the driver does it: the same ticket, until somebody who leads gives the outcome. */
@@ -128,7 +131,7 @@ class TwoPhaseCommitCoordinatorIT {
     }
 
     private static Answer createSchema(InProcessCluster cluster, String name) {
-        return cluster.ask(CATALOG, new Command.CreateSchema(cluster.ticket(CATALOG), name, false));
+        return cluster.ask(CATALOG, new CreateSchemaCommand(cluster.ticket(CATALOG), name, false));
     }
 
     private static void create(
@@ -137,7 +140,7 @@ class TwoPhaseCommitCoordinatorIT {
         Answer answer =
                 cluster.ask(
                         group,
-                        new Command.CreateSequence(
+                        new CreateSequenceCommand(
                                 cluster.ticket(group), schema, name, PLAIN, false, schemaId));
         assertThat(answer).isEqualTo(done());
     }

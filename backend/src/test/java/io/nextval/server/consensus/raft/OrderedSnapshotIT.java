@@ -3,7 +3,7 @@ package io.nextval.server.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
@@ -51,7 +51,7 @@ class OrderedSnapshotIT {
             GroupStateMachine machine = Objects.requireNonNull(replica.machine());
             for (int i = 1; i <= 4; i++) {
                 Answer answer =
-                        replica.order(new Command.RegisterClient(0, UUID.randomUUID()))
+                        replica.order(new RegisterClientCommand(0, UUID.randomUUID()))
                                 .get(20, TimeUnit.SECONDS);
                 assertThat(answer).isInstanceOf(Answer.Registered.class);
                 long applied = machine.getLastAppliedTermIndex().getIndex();

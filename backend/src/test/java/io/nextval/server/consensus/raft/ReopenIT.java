@@ -3,7 +3,7 @@ package io.nextval.server.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
@@ -109,7 +109,7 @@ class ReopenIT {
                 .pollInterval(Duration.ofMillis(10))
                 .until(replica::leading);
         Answer answer =
-                replica.order(new Command.RegisterClient(0, UUID.randomUUID()))
+                replica.order(new RegisterClientCommand(0, UUID.randomUUID()))
                         .get(20, TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Registered.class);
         return Objects.requireNonNull(replica.machine());

@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Accounts as dumps and {@link RestoreAccounts} carry them, in the order of their sequence.
+ * Accounts as dumps and {@link RestoreAccountsCommand} carry them, in the order of their sequence.
  * Immutable.
  *
  * <pre>

@@ -36,7 +36,7 @@ public final class BatchCodec {
         }
         out.writeUnsigned(count);
         for (int i = 0; i < count; i++) {
-            CommandWriter.write(out, batch.commands().get(i));
+            CommandCodec.write(out, batch.commands().get(i));
         }
         return out.toByteArray();
     }
@@ -70,7 +70,7 @@ public final class BatchCodec {
     /** A command that cannot be is refused in its own words, with the place where it stands. */
     private static Command command(ByteReader in) {
         try {
-            return CommandReader.read(in);
+            return CommandCodec.read(in);
         } catch (CommandFormatException e) {
             String problem = String.valueOf(e.getMessage());
             throw problem.startsWith(ENTRY) ? e : in.fail(problem);

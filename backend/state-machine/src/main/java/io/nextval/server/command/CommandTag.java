@@ -1,85 +1,99 @@
 package io.nextval.server.command;
 
+import io.nextval.wire.codec.ByteReader;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.function.Function;
+
 /**
- * The first byte of each command in a log entry. A number is never given a second meaning; 1 and 67
- * have one that is not read.
+ * The first byte of each command in a log entry, with the method that reads the rest. A number is
+ * never reused; 1 and 67 are retired. A command that has gained fields has one tag for each layout.
  */
-final class CommandTag {
-    static final int NEXT = 2;
-    static final int NEXT_BY_NAME = 3;
-    static final int CREATE_SEQUENCE = 4;
-    static final int DROP_SEQUENCE = 5;
+public enum CommandTag {
+    NEXT(2, NextCommand::read),
+    NEXT_BY_NAME(3, NextByNameCommand::read),
+    CREATE_SEQUENCE(4, CreateSequenceCommand::read),
+    DROP_SEQUENCE(5, DropSequenceCommand::read),
+    CREATE_SEQUENCE_IN(6, CreateSequenceCommand::readInSchema),
+    ALTER_SEQUENCE(7, AlterSequenceCommand::read),
+    SET_VALUE(8, SetValueCommand::read),
+    COMMENT_SEQUENCE(9, CommentSequenceCommand::read),
+    AS(10, AsUserCommand::read),
+    GRANT_ON_SEQUENCE(11, GrantOnSequenceCommand::read),
+    SET_SEQUENCE_OWNER(12, SetSequenceOwnerCommand::read),
+    RESERVE(13, ReserveCommand::read),
+    REGISTER_CLIENT(14, RegisterClientCommand::read),
+    FOR_DATABASE(15, ForDatabaseCommand::read),
+    USE_SEQUENCE(16, UseSequenceCommand::read),
+    NUMBER_FOR(17, NumberForCommand::read),
+    END_NUMBERS(18, EndNumbersCommand::read),
+    FORGET_NUMBERS(19, ForgetNumbersCommand::read),
+    ADD_KEYS(20, AddKeysCommand::read),
+    ADVANCE(21, AdvanceCommand::read),
+    ADD_ACCOUNTS(22, RestoreAccountsCommand::read),
+    SET_QUOTA(23, SetQuotaCommand::read),
+    ADOPT_SLOTS(32, AdoptSlotsCommand::read),
+    BARRIER(33, BarrierCommand::read),
+    PREPARE_TASK(34, PrepareTaskCommand::read),
+    FINISH_TASK(35, FinishTaskCommand::read),
+    PREPARE_TASK_AS(36, PrepareTaskCommand::readAsUser),
+    PREPARE_TASK_GRANT(37, PrepareTaskCommand::readWithGrant),
+    REMEMBER_DROPS(38, RememberDropsCommand::read),
+    CREATE_STEP(39, CreateStepCommand::read),
+    SET_BUDGET(40, SetBudgetCommand::read),
+    RECORD_NODE(64, RecordNodeCommand::read),
+    ASSIGN_SLOTS(65, AssignSlotsCommand::read),
+    CREATE_SCHEMA(66, CreateSchemaCommand::read),
+    DECIDE_TASK(68, DecideTaskCommand::read),
+    COMPLETE_TASK(69, CompleteTaskCommand::read),
+    CREATE_USER(70, CreateUserCommand::read),
+    ALTER_USER(71, AlterUserCommand::read),
+    DROP_USER(72, DropUserCommand::read),
+    GRANT_ON_SCHEMA(73, GrantOnSchemaCommand::read),
+    DECIDE_TASK_MORE(74, DecideTaskCommand::readWithOwners),
+    GRANT_ON_SCHEMAS(75, GrantOnSchemasCommand::read),
+    DECIDE_TASK_GRANT(76, DecideTaskCommand::readWithGrants),
+    BEGIN_TASK(77, BeginTaskCommand::read),
+    ADMIT_NODE(78, AdmitNodeCommand::read),
+    REMOVE_NODE(79, RemoveNodeCommand::read),
+    FORGET_NODE(80, ForgetNodeCommand::read),
+    SET_REPLICAS(81, SetReplicasCommand::read),
+    START_NODE(82, StartNodeCommand::read),
+    EXPECT_HOST(83, ExpectHostCommand::read),
+    SET_MONITOR(84, SetMonitorCommand::read);
 
-    /** As {@link #CREATE_SEQUENCE}, in another schema than incarnation 0. */
-    static final int CREATE_SEQUENCE_IN = 6;
+    private static final @Nullable CommandTag[] BY_NUMBER = new CommandTag[256];
 
-    static final int ALTER_SEQUENCE = 7;
-    static final int SET_VALUE = 8;
-    static final int COMMENT_SEQUENCE = 9;
+    static {
+        for (CommandTag tag : values()) {
+            if (BY_NUMBER[tag.number] != null) {
+                throw new IllegalStateException("two commands have tag " + tag.number);
+            }
+            BY_NUMBER[tag.number] = tag;
+        }
+    }
 
-    /** Who asks, and then another command as a whole. */
-    static final int AS = 10;
+    private final int number;
 
-    static final int GRANT_ON_SEQUENCE = 11;
-    static final int SET_SEQUENCE_OWNER = 12;
-    static final int RESERVE = 13;
-    static final int REGISTER_CLIENT = 14;
+    @SuppressWarnings("ImmutableEnumChecker") // references to static methods
+    private final Function<ByteReader, Command> reader;
 
-    /** For which database, and then another command as a whole. */
-    static final int FOR_DATABASE = 15;
+    CommandTag(int number, Function<ByteReader, Command> reader) {
+        this.number = number;
+        this.reader = reader;
+    }
 
-    static final int USE_SEQUENCE = 16;
-    static final int END_NUMBERS = 18;
-    static final int FORGET_NUMBERS = 19;
+    /** The tag with this unsigned byte; null if this version has none. */
+    static @Nullable CommandTag of(int number) {
+        return BY_NUMBER[number];
+    }
 
-    static final int NUMBER_FOR = 17;
+    int number() {
+        return number;
+    }
 
-    static final int ADD_KEYS = 20;
-    static final int ADVANCE = 21;
-    static final int ADD_ACCOUNTS = 22;
-    static final int SET_QUOTA = 23;
-
-    static final int ADOPT_SLOTS = 32;
-    static final int BARRIER = 33;
-    static final int PREPARE_TASK = 34;
-    static final int FINISH_TASK = 35;
-
-    /** As {@link #PREPARE_TASK}, for a user who must own what is named. */
-    static final int PREPARE_TASK_AS = 36;
-
-    /** As {@link #PREPARE_TASK}, with a user's id, which may be 0, and what is granted. */
-    static final int PREPARE_TASK_GRANT = 37;
-
-    static final int REMEMBER_DROPS = 38;
-    static final int CREATE_STEP = 39;
-    static final int SET_BUDGET = 40;
-
-    static final int RECORD_NODE = 64;
-    static final int ASSIGN_SLOTS = 65;
-    static final int CREATE_SCHEMA = 66;
-    static final int DECIDE_TASK = 68;
-    static final int COMPLETE_TASK = 69;
-    static final int CREATE_USER = 70;
-    static final int ALTER_USER = 71;
-    static final int DROP_USER = 72;
-    static final int GRANT_ON_SCHEMA = 73;
-
-    /** As {@link #DECIDE_TASK}, with a finding that has more than names. */
-    static final int DECIDE_TASK_MORE = 74;
-
-    static final int GRANT_ON_SCHEMAS = 75;
-
-    /** As {@link #DECIDE_TASK_MORE}, with a finding that has what only grants have. */
-    static final int DECIDE_TASK_GRANT = 76;
-
-    static final int BEGIN_TASK = 77;
-    static final int ADMIT_NODE = 78;
-    static final int REMOVE_NODE = 79;
-    static final int FORGET_NODE = 80;
-    static final int SET_REPLICAS = 81;
-    static final int START_NODE = 82;
-    static final int EXPECT_HOST = 83;
-    static final int SET_MONITOR = 84;
-
-    private CommandTag() {}
+    Command read(ByteReader in) {
+        return reader.apply(in);
+    }
 }

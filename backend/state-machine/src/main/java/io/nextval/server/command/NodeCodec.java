@@ -19,7 +19,7 @@ public final class NodeCodec {
     public static NodeRecord read(ByteReader in) {
         int max = CommandLimits.NODE_TEXT_BYTES_MAX;
         return new NodeRecord(
-                in.readText(max, Command.NODE_ID),
+                in.readText(max, "node id"),
                 in.readUuid("incarnation"),
                 in.readText(max, "raft address"),
                 in.readText(max, "client host"),

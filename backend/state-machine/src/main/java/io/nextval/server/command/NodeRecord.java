@@ -27,7 +27,7 @@ public record NodeRecord(
      * @throws CommandFormatException if a text is too long or malformed, or the port is not 0…65535
      */
     public NodeRecord {
-        Texts.check(Command.NODE_ID, id, CommandLimits.NODE_TEXT_BYTES_MAX);
+        Texts.check("node id", id, CommandLimits.NODE_TEXT_BYTES_MAX);
         Texts.check("raft address", raftAddress, CommandLimits.NODE_TEXT_BYTES_MAX);
         Texts.check("client host", clientHost, CommandLimits.NODE_TEXT_BYTES_MAX);
         Texts.check("http address", httpAddress, CommandLimits.NODE_TEXT_BYTES_MAX);

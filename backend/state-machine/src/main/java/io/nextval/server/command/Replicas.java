@@ -1,7 +1,7 @@
 package io.nextval.server.command;
 
 /**
- * The values of {@link Command.SetReplicas}, which the catalog stores unchanged.
+ * The values of {@link SetReplicasCommand}, which the catalog stores unchanged.
  *
  * <p>Older versions store 3 both by default and after {@code SET REPLICAS 3}, and a snapshot does
  * not record which it was. A stored 3 therefore means "not set", and an operator's choice of three

@@ -31,11 +31,11 @@ public final class TaskCodec {
         } else if (task instanceof Task.GrantOnSequences grant) {
             out.writeByte(GRANT_ON_SEQUENCES);
             writeTargets(out, grant.sequences());
-            AccessCodec.writeGrant(out, grant.change());
+            CommandFields.writeGrant(out, grant.change());
         } else if (task instanceof Task.GrantInSchemas grant) {
             out.writeByte(GRANT_IN_SCHEMAS);
             writeNames(out, grant.schemas());
-            AccessCodec.writeGrant(out, grant.change());
+            CommandFields.writeGrant(out, grant.change());
         } else if (task instanceof Task.CreateSequences create) {
             out.writeByte(CREATE_SEQUENCES);
             out.writeUnsigned(create.owner());
@@ -89,11 +89,11 @@ public final class TaskCodec {
 
     /** What is changed on sequences, as {@link #readGrant} reads it. */
     public static void writeGrant(ByteWriter out, GrantChange change) {
-        AccessCodec.writeGrant(out, change);
+        CommandFields.writeGrant(out, change);
     }
 
     public static GrantChange readGrant(ByteReader in) {
-        return AccessCodec.grant(in, Privileges.ON_SEQUENCE);
+        return CommandFields.readGrant(in, Privileges.ON_SEQUENCE);
     }
 
     public static Task read(ByteReader in) {

@@ -1,18 +1,20 @@
 /**
- * What is in a group's log.
+ * The commands in a group's Raft log, and their binary format.
  *
- * <p>In comes a {@link io.nextval.server.command.Batch}: the {@link
- * io.nextval.server.command.Command}s that a leader gathered, and its time. Out go the bytes of one
- * log entry, by {@link io.nextval.server.command.BatchCodec}, and back. Snapshots use the same
- * {@link io.nextval.wire.codec.ByteWriter} and {@link io.nextval.wire.codec.ByteReader}.
- * Constructors check texts and limits, so that one bad request is refused before it can spoil the
- * entry of others.
+ * <p>A {@link Batch} is one log entry: the {@link Command}s that a leader combined, and its time.
+ * {@link BatchCodec} encodes and decodes it. Constructors check strings and limits, so that a bad
+ * request is refused before it can spoil the entry of others.
  *
- * <p>What is dangerous: an entry that is committed is applied by every node, by those of another
- * version too, and again after each restart. A node that cannot read it must stop, for one that
- * skips it is no replica any more. So a tag is never given a second meaning and a field is never
- * reordered or added; what has more to say gets a tag of its own. A new command may be written only
- * when all members of the group can read it.
+ * <p>To add a command, write one record that implements {@link Command}: it declares its tag, its
+ * {@link Feature}, its {@link GroupKind} and its format. Give the tag a row in {@link CommandTag}
+ * and the record a method in {@link CommandHandler}; the compiler then asks for the code that
+ * applies it.
+ *
+ * <p><b>Compatibility.</b> Every node applies a committed entry, including nodes of another
+ * version, and applies it again after a restart. A node that cannot read an entry must stop,
+ * because skipping it would make the replica diverge. So a tag is never reused, and a field is
+ * never added or reordered: a new layout gets a new tag. A leader proposes a new command only when
+ * every replica supports its feature.
  */
 @NullMarked
 package io.nextval.server.command;

@@ -1,16 +1,10 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.Advance;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.LaterCommand;
+import io.nextval.server.command.Feature;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
-import io.nextval.server.command.RestoreAccounts;
-import io.nextval.server.command.SetBudget;
-import io.nextval.server.command.SetQuota;
-import io.nextval.server.state.access.AccessRefusals;
-import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientRecord;
@@ -18,10 +12,6 @@ import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.clients.SecretNumber;
 import io.nextval.server.state.memory.GroupMemory;
-import io.nextval.server.state.memory.MemoryBudget;
-import io.nextval.server.state.sequences.AccountCommands;
-import io.nextval.server.state.sequences.DatabaseCommands;
-import io.nextval.server.state.sequences.KeyCommands;
 import io.nextval.server.state.sequences.ListedSequences;
 import io.nextval.server.state.sequences.Locks;
 import io.nextval.server.state.sequences.Sequence;
@@ -78,16 +68,13 @@ public final class GroupState {
     private final Locks locks = new Locks();
     private final SequenceTable sequences;
     private final SequenceCommands commands;
-    private final DatabaseCommands ofDatabases;
-    private final AccountCommands ofAccounts;
-    private final KeyCommands ofKeys;
+    private final CommandApplier applier;
     private final TaskSteps steps;
     private final ClientTable clients = new ClientTable();
     private final GroupMemory memory;
     private volatile long logTimeMillis;
     private volatile long appliedEntries;
     private volatile int keyCount;
-    private long handedOut;
 
     public GroupState(int group, long logTimeMillis, long appliedEntries) {
         this.group = group;
@@ -95,11 +82,10 @@ public final class GroupState {
         this.appliedEntries = appliedEntries;
         sequences = new SequenceTable(group, locks);
         commands = new SequenceCommands(sequences, locks);
-        ofDatabases = new DatabaseCommands(sequences, commands);
-        ofAccounts = new AccountCommands(sequences);
-        ofKeys = new KeyCommands(sequences, commands);
+
         steps = new TaskSteps(sequences, locks);
         memory = new GroupMemory(catalog, sequences, clients);
+        applier = new CommandApplier(group, catalog, sequences, commands, steps, clients, memory);
         publishSizes();
     }
 
@@ -153,7 +139,7 @@ public final class GroupState {
         clients.evictIdle(now);
         sequences.accountBook().at(batch.wallMillis());
         if (batch.wallMillis() != 0) {
-            stamp(now);
+            applier.stamp(now);
         }
         sequences.begin(now);
         if (group == CATALOG_GROUP) {
@@ -165,8 +151,8 @@ public final class GroupState {
             Command command = asked.get(i);
             answers[i] =
                     command instanceof Command.Ticketed ticketed
-                            ? applyOnce(ticketed, now)
-                            : applyUnticketed(command, now, entry);
+                            ? applyOnce(ticketed, now, entry)
+                            : applier.execute(command, now, entry);
         }
         logTimeMillis = now;
         appliedEntries = entry;
@@ -174,20 +160,12 @@ public final class GroupState {
         return Collections.unmodifiableList(Arrays.asList(answers));
     }
 
-    /** From here on all replicas are of a version that reads stamps. */
-    private void stamp(long now) {
-        if (!sequences.stamped()) {
-            sequences.setStamped();
-            sequences.keyOwners().restoreFromAccounts(now);
-        }
-    }
-
     public void publishSizes() {
         memory.publish();
         keyCount = sequences.keys().table().size();
     }
 
-    private Answer applyOnce(Command.Ticketed command, long now) {
+    private Answer applyOnce(Command.Ticketed command, long now, long entry) {
         Ticket ticket = command.ticket();
         ClientRecord client = clients.find(ticket.registration(), now);
         if (client == null) {
@@ -209,129 +187,11 @@ public final class GroupState {
             return clients.refusal();
         }
         sequences.accountBook().askedBy(client.userId());
-        Answer answer =
-                command instanceof Command.As as
-                        ? executeAs(as, now)
-                        : execute(command, Caller.ANYBODY, now);
-        handedOut += handedOut(answer);
+        Answer answer = applier.execute(command, now, entry);
         if (answer != Answers.MOVED && answer != Answers.BUSY) {
             clients.record(client, call, answer);
         }
         return answer;
-    }
-
-    /** How many numbers a new answer gives away; setval's names one, and gives none. */
-    private static long handedOut(Answer answer) {
-        if (answer instanceof Answer.Granted granted) {
-            return granted.increment() == 0 ? 0 : granted.count();
-        }
-        return answer instanceof Answer.Reserved reserved ? reserved.count() : 0;
-    }
-
-    private Answer executeAs(Command.As as, long now) {
-        if (group != CATALOG_GROUP) {
-            return execute(as.command(), Caller.of(as), now);
-        }
-        Caller caller = catalog.caller(as);
-        return caller == null
-                ? AccessRefusals.unknownCaller(as.userId())
-                : execute(as.command(), caller, now);
-    }
-
-    private Answer execute(Command.Ticketed command, Caller caller, long now) {
-        if (command instanceof Command.Next next) {
-            return commands.next(next, caller, now);
-        } else if (command instanceof Command.NextByName next) {
-            return commands.nextByName(next, caller, now);
-        } else if (command instanceof Command.Reserve reserve) {
-            return commands.reserve(reserve, caller, now);
-        } else if (command instanceof Command.CreateSequence create) {
-            return commands.create(create, caller, now);
-        } else if (command instanceof Command.DropSequence drop) {
-            return commands.drop(drop, caller, now);
-        } else if (command instanceof Command.AlterSequence alter) {
-            return commands.alter(alter, caller, now);
-        } else if (command instanceof Command.SetValue set) {
-            return commands.setValue(set, caller, now);
-        } else if (command instanceof Command.CommentSequence comment) {
-            return commands.comment(comment, caller);
-        } else if (command instanceof Command.AddKeys add) {
-            return ofKeys.addKeys(add, caller, now);
-        } else if (command instanceof Command.GrantOnSequence grant) {
-            return commands.grant(grant, caller, now);
-        } else if (command instanceof Command.SetSequenceOwner owner) {
-            return commands.setOwner(owner, caller, now);
-        } else if (command instanceof Command.ForDatabase asked) {
-            return ofDatabases.execute(asked, caller, now);
-        } else if (command instanceof Command.UseSequence use) {
-            return ofDatabases.use(use, caller, now);
-        } else if (command instanceof Command.EndNumbers end) {
-            return ofAccounts.end(end, caller);
-        } else if (command instanceof Command.ForgetNumbers forget) {
-            return ofAccounts.forget(forget, caller);
-        } else if (command instanceof LaterCommand) {
-            stamp(now);
-        }
-        if (command instanceof Advance advance) {
-            return commands.advance(advance, caller, now);
-        } else if (command instanceof RestoreAccounts add) {
-            return ofAccounts.add(add, caller, now);
-        } else if (command instanceof SetQuota quota) {
-            return commands.setQuota(quota, caller);
-        }
-        return group == CATALOG_GROUP
-                ? catalog.execute(command, caller, now)
-                : Refusals.otherKindOfGroup(group, false);
-    }
-
-    private Answer applyUnticketed(Command command, long now, long entry) {
-        if (command instanceof Command.RegisterClient register) {
-            return clients.register(register.userId(), register.clientId(), now);
-        } else if (command instanceof Command.Barrier) {
-            return Answers.DONE;
-        } else if (command instanceof SetBudget set) {
-            memory.set(
-                    new MemoryBudget(
-                            set.heapBytes(), set.dataBytes(), set.sideBytes(), set.ceilingBytes()));
-            sequences.keys().sweepAhead(now);
-            return Answers.DONE;
-        } else if (command instanceof Command.NumberFor number && group != CATALOG_GROUP) {
-            sequences.accountBook().askedBy(number.userId());
-            Answer answer = ofKeys.numberFor(number, now);
-            handedOut += handedOut(answer);
-            return answer;
-        }
-        return group == CATALOG_GROUP
-                ? applyToCatalog(command, now)
-                : applyToSequencer(command, now, entry);
-    }
-
-    private Answer applyToSequencer(Command command, long now, long entry) {
-        if (command instanceof Command.AdoptSlots adopt) {
-            return sequences.adopt(adopt.firstSlot(), adopt.lastSlot(), entry);
-        } else if (command instanceof Command.PrepareTask prepare) {
-            return steps.prepare(prepare, now);
-        } else if (command instanceof Command.FinishTask finish) {
-            return steps.finish(finish, now);
-        } else if (command instanceof Command.CreateStep create) {
-            return steps.create(create, now);
-        } else if (command instanceof Command.RememberDrops) {
-            sequences.droppedNumbers().remember();
-            return Answers.DONE;
-        }
-        return Refusals.otherKindOfGroup(group, false);
-    }
-
-    private Answer applyToCatalog(Command command, long now) {
-        if (command instanceof Command.AssignSlots assign) {
-            return catalog.assign(assign.runs());
-        } else if (command instanceof Command.DecideTask decide) {
-            return catalog.tasks().decide(decide.task(), decide.findings(), now);
-        } else if (command instanceof Command.CompleteTask complete) {
-            return catalog.tasks().complete(complete.task(), now);
-        }
-        Answer answer = catalog.nodes().apply(command);
-        return answer == null ? Refusals.otherKindOfGroup(group, true) : answer;
     }
 
     /** The group's number. Any thread. */
@@ -354,7 +214,7 @@ public final class GroupState {
      * figure of this node, and no part of the replicated state. The applying thread only.
      */
     public long handedOut() {
-        return handedOut;
+        return applier.issued();
     }
 
     /** How much the group holds. The applying thread only. */
@@ -443,6 +303,25 @@ public final class GroupState {
      */
     public boolean knowsCreations() {
         return catalog.tasks().hadCreations();
+    }
+
+    /**
+     * Whether the log has had a command of this feature, so that every replica reads it. This must
+     * stay true while a client may retry such a command: it would take a refusal for the answer to
+     * its first attempt. Any thread.
+     */
+    public boolean knows(Feature feature) {
+        return switch (feature) {
+            case BASE -> true;
+            case DATABASES -> knowsDatabases();
+            case MEMBERS -> knowsMembers();
+            case KEYS -> knowsKeys();
+            case CREATIONS -> knowsCreations();
+            // These three came with one version, and the budget is set without any statement.
+            case REPLICAS -> replicasSetting() == Replicas.EXPLICIT_THREE || knows(Feature.BUDGETS);
+            case BUDGETS -> memory.budget().isSet();
+            case STAMPS -> stamped() || knows(Feature.BUDGETS);
+        };
     }
 
     /** Whether the group remembers how far dropped sequences were. Any thread. */

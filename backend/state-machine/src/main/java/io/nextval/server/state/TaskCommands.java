@@ -1,7 +1,10 @@
 package io.nextval.server.state;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateStepCommand;
+import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.NewSequence;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -41,7 +44,7 @@ public final class TaskCommands {
                 (group, targets) ->
                         commands.put(
                                 group,
-                                new Command.PrepareTask(
+                                new PrepareTaskCommand(
                                         task.id(),
                                         targets,
                                         schemas,
@@ -72,8 +75,7 @@ public final class TaskCommands {
         Map<Integer, Command> commands = new TreeMap<>();
         sequences.forEach(
                 (group, own) ->
-                        commands.put(
-                                group, new Command.CreateStep(id, false, create.owner(), own)));
+                        commands.put(group, new CreateStepCommand(id, false, create.owner(), own)));
         return commands;
     }
 
@@ -81,13 +83,13 @@ public final class TaskCommands {
     public static Map<Integer, Command> finishCommands(TaskInfo task, List<SlotRun> slots) {
         Map<Integer, Command> commands = prepareCommands(task, slots);
         if (task.commit() && task.task() instanceof Task.CreateSequences) {
-            commands.replaceAll((group, c) -> ((Command.CreateStep) c).finished());
+            commands.replaceAll((group, c) -> ((CreateStepCommand) c).finished());
             // Others may have locked what came behind the last one that is created.
             for (SlotRun run : slots) {
-                commands.putIfAbsent(run.group(), new Command.FinishTask(task.id(), false));
+                commands.putIfAbsent(run.group(), new FinishTaskCommand(task.id(), false));
             }
         } else {
-            commands.replaceAll((group, c) -> new Command.FinishTask(task.id(), task.commit()));
+            commands.replaceAll((group, c) -> new FinishTaskCommand(task.id(), task.commit()));
         }
         return commands;
     }

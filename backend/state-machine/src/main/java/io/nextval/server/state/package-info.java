@@ -1,19 +1,18 @@
 /**
- * The replicated state machine of a group.
+ * The replicated state machine of a Raft group.
  *
- * <p>In come log entries, in their order, by {@link io.nextval.server.state.GroupState#apply}. Out
- * go one answer for each command, and the whole state as a snapshot. This package has what the rest
- * of the server sees of it, and the words that its rooms share: {@link
- * io.nextval.server.state.clients} answers a retried request as the first time, {@link
- * io.nextval.server.state.sequences} gives out numbers, {@link io.nextval.server.state.catalog}
- * knows nodes, schemas and tasks, {@link io.nextval.server.state.access} knows who may do what.
- * Nobody else enters the rooms.
+ * <p>{@link GroupState#apply} takes log entries in order and returns one {@link Answer} for each
+ * command. The rest of the server uses this package and {@code view}, {@code estimate}, {@code
+ * memory} and {@code snapshot}. The tables are internal: {@code clients} deduplicates retries,
+ * {@code sequences} issues numbers, {@code keys} and {@code accounts} record them, {@code catalog}
+ * holds nodes, schemas and cross-group transactions, and {@code access} holds users and privileges.
  *
- * <p>What is dangerous: everything here is a pure function of (state, entry), with no clock,
- * random, locale, I/O, identity hash or hash-order iteration. Two nodes that applied the same
- * entries have byte-identical snapshots and gave identical answers, down to their texts. Nodes of
- * two versions apply one log side by side, and logs on disks are replayed, so a rule that a
- * released version follows cannot change: what is new comes as a new command.
+ * <p><b>Determinism.</b> Everything here is a pure function of the state and the entry: no clock,
+ * randomness, locale, I/O, identity hash or iteration in hash order. Two nodes that applied the
+ * same entries have identical snapshots and gave identical answers. Nodes of two versions apply the
+ * same log, and stored logs are replayed, so released behaviour cannot change: new behaviour needs
+ * a new command. That includes the texts of answers, whose lengths count against limits. The
+ * server's {@code ReplicatedTexts} rewords them for display.
  */
 @NullMarked
 package io.nextval.server.state;

@@ -2,8 +2,16 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.state.clients.SecretNumber;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -25,7 +33,7 @@ public final class Requests {
     /** Group 1 with all slots and client number 1. */
     public static GroupState readyGroup() {
         GroupState state = GroupState.empty(1);
-        one(state, new Command.AdoptSlots(0, Slots.COUNT - 1));
+        one(state, new AdoptSlotsCommand(0, Slots.COUNT - 1));
         assertThat(one(state, register(1))).isEqualTo(new Answer.Registered(CLIENT));
         return state;
     }
@@ -39,7 +47,7 @@ public final class Requests {
     }
 
     public static Command register(long number) {
-        return new Command.RegisterClient(0, new UUID(0, number));
+        return new RegisterClientCommand(0, new UUID(0, number));
     }
 
     /** What a client gets that is the {@code nth} one which a group registers. */
@@ -53,29 +61,29 @@ public final class Requests {
     }
 
     static Command next(Ticket ticket, long sequenceId, long count) {
-        return new Command.Next(ticket, sequenceId, count, false);
+        return new NextCommand(ticket, sequenceId, count, false);
     }
 
     public static Command next(Ticket ticket, String name, long count) {
-        return new Command.NextByName(ticket, "public", name, count, false);
+        return new NextByNameCommand(ticket, "public", name, count, false);
     }
 
     public static Command createSequence(
             Ticket ticket, String name, SequenceDefinition definition) {
-        return new Command.CreateSequence(ticket, "public", name, definition, false, 0);
+        return new CreateSequenceCommand(ticket, "public", name, definition, false, 0);
     }
 
     public static Command dropSequence(Ticket ticket, String name) {
-        return new Command.DropSequence(ticket, "public", name, false);
+        return new DropSequenceCommand(ticket, "public", name, false);
     }
 
     /** The command of the user with this id, who is no superuser. */
     static Command as(long user, Command command) {
-        return new Command.As(user, false, (Command.Ticketed) command);
+        return new AsUserCommand(user, false, (Command.Ticketed) command);
     }
 
     public static Command reserve(Ticket ticket, String name, long count, long validMillis) {
-        return new Command.Reserve(ticket, "public", name, count, validMillis);
+        return new ReserveCommand(ticket, "public", name, count, validMillis);
     }
 
     /** {@code CREATE SEQUENCE … CACHE 50}. */

@@ -167,7 +167,7 @@ class BatchCodecTest {
 
     @Test
     void carriesAsManyCommandsAsTheLimitAndNoMore() {
-        Command command = new Command.RegisterClient(0, new UUID(1, 2));
+        Command command = new RegisterClientCommand(0, new UUID(1, 2));
         int limit = CommandLimits.BATCH_COMMANDS_MAX;
         Batch full = new Batch(0, Collections.nCopies(limit, command));
 

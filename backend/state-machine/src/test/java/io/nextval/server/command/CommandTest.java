@@ -43,12 +43,12 @@ class CommandTest {
                 .hasMessage("the key is empty");
     }
 
-    private static Command.NumberFor numberFor(String key) {
-        return new Command.NumberFor(0, false, "public", "orders", key, false);
+    private static NumberForCommand numberFor(String key) {
+        return new NumberForCommand(0, false, "public", "orders", key, false);
     }
 
-    private static Command.CommentSequence comment(String text) {
-        return new Command.CommentSequence(TICKET, "public", "orders", text);
+    private static CommentSequenceCommand comment(String text) {
+        return new CommentSequenceCommand(TICKET, "public", "orders", text);
     }
 
     @Test
@@ -103,23 +103,23 @@ class CommandTest {
     @Test
     void neverShowsAVerifier() {
         assertThat(user("secret")).hasToString("CreateUser[name=anna, superuser=true]");
-        assertThat(new Command.AlterUser(TICKET, "anna", null, true, "secret"))
+        assertThat(new AlterUserCommand(TICKET, "anna", null, true, "secret"))
                 .hasToString("AlterUser[name=anna]");
     }
 
-    private static Command.CreateUser user(String verifier) {
-        return new Command.CreateUser(TICKET, "anna", true, verifier);
+    private static CreateUserCommand user(String verifier) {
+        return new CreateUserCommand(TICKET, "anna", true, verifier);
     }
 
-    private static Command.Reserve reserve(long validMillis) {
-        return new Command.Reserve(TICKET, "public", "orders", 10, validMillis);
+    private static ReserveCommand reserve(long validMillis) {
+        return new ReserveCommand(TICKET, "public", "orders", 10, validMillis);
     }
 
-    private static Command.GrantOnSequence grant(int privileges, List<Long> users) {
-        return new Command.GrantOnSequence(TICKET, "public", "orders", false, privileges, users);
+    private static GrantOnSequenceCommand grant(int privileges, List<Long> users) {
+        return new GrantOnSequenceCommand(TICKET, "public", "orders", false, privileges, users);
     }
 
-    private static Command.NextByName next(String name) {
-        return new Command.NextByName(TICKET, "public", name, 1, false);
+    private static NextByNameCommand next(String name) {
+        return new NextByNameCommand(TICKET, "public", name, 1, false);
     }
 }

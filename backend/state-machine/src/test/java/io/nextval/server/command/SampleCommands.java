@@ -33,13 +33,13 @@ final class SampleCommands {
         all.addAll(members());
         all.addAll(keys());
         all.addAll(creations());
-        all.add(new SetBudget(1, 0, Long.MAX_VALUE, 7));
+        all.add(new SetBudgetCommand(1, 0, Long.MAX_VALUE, 7));
         Ticket ticket = new Ticket(1, 2, 1);
-        all.add(new SetMonitor(ticket, List.of("prometheus"), true));
-        all.add(new Advance(ticket, "public", "bills", -5, "migrated"));
-        all.add(new SetQuota(ticket, "public", "bills", null, -1L));
+        all.add(new SetMonitorCommand(ticket, List.of("prometheus"), true));
+        all.add(new AdvanceCommand(ticket, "public", "bills", -5, "migrated"));
+        all.add(new SetQuotaCommand(ticket, "public", "bills", null, -1L));
         all.add(
-                new RestoreAccounts(
+                new RestoreAccountsCommand(
                         ticket,
                         "public",
                         "bills",
@@ -57,14 +57,14 @@ final class SampleCommands {
         SequenceOptions options =
                 new SequenceOptions(null, 5L, null, null, null, null, null, null, 1L, false);
         return List.of(
-                new Command.NumberFor(0, false, "public", "orders", "order 4711", false),
-                new Command.NumberFor(
+                new NumberForCommand(0, false, "public", "orders", "order 4711", false),
+                new NumberForCommand(
                         Privileges.USER_ID_MAX, true, "", "数列", "🙂".repeat(256), true),
-                new Command.CreateSequence(FIRST, "public", "orders", kept, false, 0),
-                new Command.AlterSequence(FIRST, "public", "orders", false, options, false, null),
-                new Command.EndNumbers(FIRST, "public", "orders", List.of(17L), null),
-                new Command.EndNumbers(EXTREME, "s", "t", List.of(-1L, Long.MAX_VALUE), "ü"),
-                new Command.ForgetNumbers(FIRST, "public", "orders", 4711));
+                new CreateSequenceCommand(FIRST, "public", "orders", kept, false, 0),
+                new AlterSequenceCommand(FIRST, "public", "orders", false, options, false, null),
+                new EndNumbersCommand(FIRST, "public", "orders", List.of(17L), null),
+                new EndNumbersCommand(EXTREME, "s", "t", List.of(-1L, Long.MAX_VALUE), "ü"),
+                new ForgetNumbersCommand(FIRST, "public", "orders", 4711));
     }
 
     /** What came with sequences that are created together. */
@@ -74,15 +74,15 @@ final class SampleCommands {
                         new NewSequence(new Target("public", "a"), 0, ODD),
                         new NewSequence(new Target("ü", "数列"), Long.MAX_VALUE, ODD));
         return List.of(
-                new Command.BeginTask(FIRST, new Task.CreateSequences(0, several)),
-                new Command.As(
+                new BeginTaskCommand(FIRST, new Task.CreateSequences(0, several)),
+                new AsUserCommand(
                         7,
                         true,
-                        new Command.BeginTask(
+                        new BeginTaskCommand(
                                 EXTREME,
                                 new Task.CreateSequences(Privileges.USER_ID_MAX, several))),
-                new Command.CreateStep(3, false, 0, List.of()),
-                new Command.CreateStep(Long.MAX_VALUE, true, 7, several));
+                new CreateStepCommand(3, false, 0, List.of()),
+                new CreateStepCommand(Long.MAX_VALUE, true, 7, several));
     }
 
     /** What the first log entries could hold. */
@@ -95,22 +95,22 @@ final class SampleCommands {
                 new NodeRecord(
                         "n1", uuid(11), "10.0.0.1:7651", "db.example", 7650, "10.0.0.1:7652");
         return List.of(
-                new Command.RegisterClient(0, uuid(1)),
-                new Command.RegisterClient(Privileges.USER_ID_MAX, new UUID(-1, -1)),
-                new Command.Next(first, 8193, 1, false),
-                new Command.Next(extreme, Long.MAX_VALUE, 1L << 62, true),
-                new Command.NextByName(first, "public", "orders", 50, false),
-                new Command.NextByName(extreme, "", "数列 🙂 \"x\"", Long.MIN_VALUE, true),
-                new Command.CreateSequence(first, "public", "orders", plain, false, 0),
-                new Command.CreateSequence(extreme, "s", "a".repeat(255), ODD, true, 0),
-                new Command.DropSequence(first, "public", "orders", false),
-                new Command.DropSequence(extreme, "s", "t", true),
-                new Command.AdoptSlots(0, 1364),
-                new Command.AdoptSlots(Integer.MIN_VALUE, Integer.MAX_VALUE),
-                new Command.RecordNode(node),
-                new Command.RecordNode(new NodeRecord("", uuid(12), "", "", 0, "")),
-                new Command.AssignSlots(List.of()),
-                new Command.AssignSlots(
+                new RegisterClientCommand(0, uuid(1)),
+                new RegisterClientCommand(Privileges.USER_ID_MAX, new UUID(-1, -1)),
+                new NextCommand(first, 8193, 1, false),
+                new NextCommand(extreme, Long.MAX_VALUE, 1L << 62, true),
+                new NextByNameCommand(first, "public", "orders", 50, false),
+                new NextByNameCommand(extreme, "", "数列 🙂 \"x\"", Long.MIN_VALUE, true),
+                new CreateSequenceCommand(first, "public", "orders", plain, false, 0),
+                new CreateSequenceCommand(extreme, "s", "a".repeat(255), ODD, true, 0),
+                new DropSequenceCommand(first, "public", "orders", false),
+                new DropSequenceCommand(extreme, "s", "t", true),
+                new AdoptSlotsCommand(0, 1364),
+                new AdoptSlotsCommand(Integer.MIN_VALUE, Integer.MAX_VALUE),
+                new RecordNodeCommand(node),
+                new RecordNodeCommand(new NodeRecord("", uuid(12), "", "", 0, "")),
+                new AssignSlotsCommand(List.of()),
+                new AssignSlotsCommand(
                         List.of(new SlotRun(0, 1364, 1), new SlotRun(1365, 4095, -7))));
     }
 
@@ -131,29 +131,29 @@ final class SampleCommands {
         List<Target> targets = List.of(new Target("public", "a"), new Target("ü", "数列"));
         List<SchemaRef> schemas = List.of(new SchemaRef(1, "app"), new SchemaRef(1L << 40, ""));
         return List.of(
-                new Command.CreateSequence(FIRST, "app", "t", ODD, true, 7),
-                new Command.CreateSequence(EXTREME, "app", "t", ODD, false, Long.MIN_VALUE),
+                new CreateSequenceCommand(FIRST, "app", "t", ODD, true, 7),
+                new CreateSequenceCommand(EXTREME, "app", "t", ODD, false, Long.MIN_VALUE),
                 alter(FIRST, false, SequenceOptions.NONE, true, null),
                 alter(EXTREME, true, every, true, Long.MAX_VALUE),
                 alter(FIRST, false, off, false, null),
-                new Command.SetValue(FIRST, "public", "orders", 7, true),
-                new Command.SetValue(EXTREME, "", "x", Long.MIN_VALUE, false),
-                new Command.CommentSequence(FIRST, "public", "orders", "of the shop 🙂"),
-                new Command.CommentSequence(EXTREME, "s", "t", null),
-                new Command.CreateSchema(FIRST, "app", false),
-                new Command.CreateSchema(EXTREME, "ü", true),
-                new Command.BeginTask(FIRST, new Task.DropSequences(targets, true)),
-                new Command.BeginTask(
+                new SetValueCommand(FIRST, "public", "orders", 7, true),
+                new SetValueCommand(EXTREME, "", "x", Long.MIN_VALUE, false),
+                new CommentSequenceCommand(FIRST, "public", "orders", "of the shop 🙂"),
+                new CommentSequenceCommand(EXTREME, "s", "t", null),
+                new CreateSchemaCommand(FIRST, "app", false),
+                new CreateSchemaCommand(EXTREME, "ü", true),
+                new BeginTaskCommand(FIRST, new Task.DropSequences(targets, true)),
+                new BeginTaskCommand(
                         EXTREME, new Task.DropSchemas(List.of("app", "ü"), false, true)),
-                new Command.Barrier(-1, 5),
-                new Command.PrepareTask(3, targets, List.of(), 0),
-                new Command.PrepareTask(Long.MAX_VALUE, List.of(), schemas, 0),
-                new Command.FinishTask(3, true),
-                new Command.FinishTask(-4, false),
-                new Command.DecideTask(3, List.of()),
-                new Command.DecideTask(
+                new BarrierCommand(-1, 5),
+                new PrepareTaskCommand(3, targets, List.of(), 0),
+                new PrepareTaskCommand(Long.MAX_VALUE, List.of(), schemas, 0),
+                new FinishTaskCommand(3, true),
+                new FinishTaskCommand(-4, false),
+                new DecideTaskCommand(3, List.of()),
+                new DecideTaskCommand(
                         4, List.of(new Finding(0, List.of()), new Finding(900, targets))),
-                new Command.CompleteTask(3));
+                new CompleteTaskCommand(3));
     }
 
     /** What came with users, privileges and blocks. */
@@ -161,31 +161,32 @@ final class SampleCommands {
         long most = Privileges.USER_ID_MAX;
         List<Target> targets = List.of(new Target("public", "a"), new Target("ü", "数列"));
         String verifier = "SCRAM-SHA-256$4096:c2FsdA==$c3RvcmVk:c2VydmVy";
-        Command.Ticketed next = new Command.Next(EXTREME, 8193, 1, true);
-        Command.Ticketed drop = new Command.BeginTask(FIRST, new Task.DropSequences(targets, true));
+        Command.Ticketed next = new NextCommand(EXTREME, 8193, 1, true);
+        Command.Ticketed drop = new BeginTaskCommand(FIRST, new Task.DropSequences(targets, true));
         return List.of(
-                new Command.As(1, false, new Command.SetValue(FIRST, "public", "orders", 7, true)),
-                new Command.As(most, true, next),
-                new Command.As(7, false, drop),
-                new Command.Reserve(FIRST, "public", "orders", 1000, 10_000),
-                new Command.Reserve(EXTREME, "", "数列", Long.MIN_VALUE, 60_000),
-                new Command.Reserve(FIRST, "s", "t", 1, 1),
-                new Command.GrantOnSequence(
+                new AsUserCommand(
+                        1, false, new SetValueCommand(FIRST, "public", "orders", 7, true)),
+                new AsUserCommand(most, true, next),
+                new AsUserCommand(7, false, drop),
+                new ReserveCommand(FIRST, "public", "orders", 1000, 10_000),
+                new ReserveCommand(EXTREME, "", "数列", Long.MIN_VALUE, 60_000),
+                new ReserveCommand(FIRST, "s", "t", 1, 1),
+                new GrantOnSequenceCommand(
                         FIRST, "public", "orders", false, Privileges.USAGE, List.of(0L)),
-                new Command.GrantOnSequence(EXTREME, "s", "t", true, 7, List.of(3L, 0L, most, 3L)),
-                new Command.SetSequenceOwner(FIRST, "public", "orders", 2),
-                new Command.SetSequenceOwner(EXTREME, "s", "t", most),
-                new Command.CreateUser(FIRST, "anna", true, verifier),
-                new Command.CreateUser(EXTREME, "数 🙂", false, null),
-                new Command.AlterUser(FIRST, "anna", null, true, verifier),
-                new Command.AlterUser(EXTREME, "ü", true, true, null),
-                new Command.AlterUser(FIRST, "anna", false, false, null),
-                new Command.DropUser(FIRST, List.of("anna", "ü"), false),
-                new Command.DropUser(EXTREME, List.of(""), true),
-                new Command.GrantOnSchema(FIRST, "app", false, Privileges.CREATE, List.of(1L, 2L)),
-                new Command.GrantOnSchema(EXTREME, "", true, Privileges.CREATE, List.of(0L)),
-                new Command.PrepareTask(3, targets, List.of(), most),
-                new Command.DecideTask(
+                new GrantOnSequenceCommand(EXTREME, "s", "t", true, 7, List.of(3L, 0L, most, 3L)),
+                new SetSequenceOwnerCommand(FIRST, "public", "orders", 2),
+                new SetSequenceOwnerCommand(EXTREME, "s", "t", most),
+                new CreateUserCommand(FIRST, "anna", true, verifier),
+                new CreateUserCommand(EXTREME, "数 🙂", false, null),
+                new AlterUserCommand(FIRST, "anna", null, true, verifier),
+                new AlterUserCommand(EXTREME, "ü", true, true, null),
+                new AlterUserCommand(FIRST, "anna", false, false, null),
+                new DropUserCommand(FIRST, List.of("anna", "ü"), false),
+                new DropUserCommand(EXTREME, List.of(""), true),
+                new GrantOnSchemaCommand(FIRST, "app", false, Privileges.CREATE, List.of(1L, 2L)),
+                new GrantOnSchemaCommand(EXTREME, "", true, Privileges.CREATE, List.of(0L)),
+                new PrepareTaskCommand(3, targets, List.of(), most),
+                new DecideTaskCommand(
                         3,
                         List.of(
                                 new Finding(0, List.of(), targets, 0),
@@ -195,23 +196,23 @@ final class SampleCommands {
 
     /** What came with applications of several databases. */
     static List<Command> databases() {
-        Command.Ticketed drop = new Command.DropSequence(FIRST, "public", "orders", true);
+        Command.Ticketed drop = new DropSequenceCommand(FIRST, "public", "orders", true);
         Command.Ticketed alter =
-                new Command.AlterSequence(EXTREME, "s", "t", true, SequenceOptions.NONE, true, 7L);
+                new AlterSequenceCommand(EXTREME, "s", "t", true, SequenceOptions.NONE, true, 7L);
         return List.of(
-                new Command.UseSequence(FIRST, "public", "orders", "db:5432/app"),
-                new Command.UseSequence(EXTREME, "", "数列", "ü".repeat(127)),
-                new Command.ForDatabase("db:5432/app", drop),
-                new Command.ForDatabase("", alter),
-                new Command.ForDatabase(
-                        "a", new Command.CreateSequence(FIRST, "public", "t", ODD, false, 0)),
-                new Command.ForDatabase(
-                        "a", new Command.CreateSequence(FIRST, "app", "t", ODD, true, 7)),
-                new Command.As(
+                new UseSequenceCommand(FIRST, "public", "orders", "db:5432/app"),
+                new UseSequenceCommand(EXTREME, "", "数列", "ü".repeat(127)),
+                new ForDatabaseCommand("db:5432/app", drop),
+                new ForDatabaseCommand("", alter),
+                new ForDatabaseCommand(
+                        "a", new CreateSequenceCommand(FIRST, "public", "t", ODD, false, 0)),
+                new ForDatabaseCommand(
+                        "a", new CreateSequenceCommand(FIRST, "app", "t", ODD, true, 7)),
+                new AsUserCommand(
                         7,
                         false,
-                        new Command.ForDatabase(
-                                "a", new Command.SetValue(FIRST, "public", "t", -7, true))));
+                        new ForDatabaseCommand(
+                                "a", new SetValueCommand(FIRST, "public", "t", -7, true))));
     }
 
     /** What came with nodes that join and leave, and with remembered drops. */
@@ -220,19 +221,19 @@ final class SampleCommands {
                 new NodeRecord(
                         "n4", uuid(14), "10.0.0.4:7651", "db.example", 7650, "10.0.0.4:7652");
         return List.of(
-                new Command.AdmitNode(node, "rack 7"),
-                new Command.AdmitNode(new NodeRecord("", uuid(12), "", "", 0, ""), ""),
-                new Command.RemoveNode(FIRST, "n3"),
-                new Command.As(7, true, new Command.RemoveNode(EXTREME, "ü".repeat(127))),
-                new Command.ForgetNode("n3", uuid(13)),
-                new Command.ForgetNode("", new UUID(-1, -1)),
-                new Command.SetReplicas(FIRST, 5),
-                new Command.As(7, false, new Command.SetReplicas(EXTREME, Integer.MIN_VALUE)),
-                new Command.StartNode("n3", uuid(13), 1, uuid(15)),
-                new Command.StartNode("", new UUID(-1, -1), Long.MIN_VALUE, uuid(0)),
-                new Command.RememberDrops(),
-                new Command.ExpectHost(FIRST, "db4"),
-                new Command.As(7, true, new Command.ExpectHost(EXTREME, "2001:db8::4")));
+                new AdmitNodeCommand(node, "rack 7"),
+                new AdmitNodeCommand(new NodeRecord("", uuid(12), "", "", 0, ""), ""),
+                new RemoveNodeCommand(FIRST, "n3"),
+                new AsUserCommand(7, true, new RemoveNodeCommand(EXTREME, "ü".repeat(127))),
+                new ForgetNodeCommand("n3", uuid(13)),
+                new ForgetNodeCommand("", new UUID(-1, -1)),
+                new SetReplicasCommand(FIRST, 5),
+                new AsUserCommand(7, false, new SetReplicasCommand(EXTREME, Integer.MIN_VALUE)),
+                new StartNodeCommand("n3", uuid(13), 1, uuid(15)),
+                new StartNodeCommand("", new UUID(-1, -1), Long.MIN_VALUE, uuid(0)),
+                new RememberDropsCommand(),
+                new ExpectHostCommand(FIRST, "db4"),
+                new AsUserCommand(7, true, new ExpectHostCommand(EXTREME, "2001:db8::4")));
     }
 
     /** What came with grants on several. */
@@ -244,17 +245,17 @@ final class SampleCommands {
         GrantChange all = new GrantChange(true, 7, List.of(3L, 0L, most, 3L));
         GrantChange create = new GrantChange(true, Privileges.CREATE, List.of(7L, 0L));
         return List.of(
-                new Command.BeginTask(FIRST, new Task.GrantOnSequences(targets, usage)),
-                new Command.As(
+                new BeginTaskCommand(FIRST, new Task.GrantOnSequences(targets, usage)),
+                new AsUserCommand(
                         7,
                         false,
-                        new Command.BeginTask(EXTREME, new Task.GrantOnSequences(targets, all))),
-                new Command.BeginTask(
+                        new BeginTaskCommand(EXTREME, new Task.GrantOnSequences(targets, all))),
+                new BeginTaskCommand(
                         FIRST, new Task.GrantInSchemas(List.of("app", "ü", "app"), all)),
-                new Command.GrantOnSchemas(EXTREME, List.of("app", "ü"), create),
-                new Command.PrepareTask(3, targets, List.of(), 0, usage),
-                new Command.PrepareTask(Long.MAX_VALUE, List.of(), schemas, most, all),
-                new Command.DecideTask(
+                new GrantOnSchemasCommand(EXTREME, List.of("app", "ü"), create),
+                new PrepareTaskCommand(3, targets, List.of(), 0, usage),
+                new PrepareTaskCommand(Long.MAX_VALUE, List.of(), schemas, most, all),
+                new DecideTaskCommand(
                         3,
                         List.of(
                                 new Finding(0, List.of(), List.of(), 0, targets, ""),
@@ -268,7 +269,7 @@ final class SampleCommands {
             SequenceOptions options,
             boolean restart,
             @Nullable Long restartWith) {
-        return new Command.AlterSequence(
+        return new AlterSequenceCommand(
                 ticket, "public", "orders", ifExists, options, restart, restartWith);
     }
 

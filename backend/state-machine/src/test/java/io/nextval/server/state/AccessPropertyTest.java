@@ -2,7 +2,17 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.ReserveCommand;
+import io.nextval.server.command.SetSequenceOwnerCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
@@ -94,7 +104,7 @@ class AccessPropertyTest {
             users.add((long) random.nextInt(USERS + 1));
         }
         Command.Ticketed command =
-                new Command.GrantOnSequence(ticket(), "public", name, revoke, privileges, users);
+                new GrantOnSequenceCommand(ticket(), "public", name, revoke, privileges, users);
         if (user == 0 || superuser || acl.isOwner(user)) {
             ask(user, superuser, command, FINE);
             acl.change(revoke, privileges, users);
@@ -113,7 +123,7 @@ class AccessPropertyTest {
 
     private void changeOwner(long user, boolean superuser, String name, PostgresAcl acl) {
         long to = random.nextInt(1, USERS + 1);
-        Command.Ticketed command = new Command.SetSequenceOwner(ticket(), "public", name, to);
+        Command.Ticketed command = new SetSequenceOwnerCommand(ticket(), "public", name, to);
         if (user == 0 || superuser) {
             ask(user, superuser, command, FINE);
             acl.changeOwner(to);
@@ -131,7 +141,7 @@ class AccessPropertyTest {
     }
 
     private void ask(long user, boolean superuser, Command.Ticketed command, String expected) {
-        Command asked = user == 0 ? command : new Command.As(user, superuser, command);
+        Command asked = user == 0 ? command : new AsUserCommand(user, superuser, command);
         assertThat(told(Requests.one(state, asked))).as("%s", asked).isEqualTo(expected);
         if (expected.equals(FINE)) {
             passes++;
@@ -170,30 +180,30 @@ class AccessPropertyTest {
     }
 
     private Command.Ticketed create(String name) {
-        return new Command.CreateSequence(ticket(), "public", name, Requests.plain(), false, 0);
+        return new CreateSequenceCommand(ticket(), "public", name, Requests.plain(), false, 0);
     }
 
     private Command.Ticketed next(String name) {
-        return new Command.NextByName(ticket(), "public", name, random.nextInt(1, 3), true);
+        return new NextByNameCommand(ticket(), "public", name, random.nextInt(1, 3), true);
     }
 
     private Command.Ticketed reserve(String name) {
-        return new Command.Reserve(ticket(), "public", name, 5, 1_000);
+        return new ReserveCommand(ticket(), "public", name, 5, 1_000);
     }
 
     private Command.Ticketed set(String name) {
-        return new Command.SetValue(ticket(), "public", name, 7, true);
+        return new SetValueCommand(ticket(), "public", name, 7, true);
     }
 
     private Command.Ticketed alter(String name) {
         return random.nextBoolean()
-                ? new Command.CommentSequence(ticket(), "public", name, "c")
-                : new Command.AlterSequence(
+                ? new CommentSequenceCommand(ticket(), "public", name, "c")
+                : new AlterSequenceCommand(
                         ticket(), "public", name, false, SequenceOptions.NONE, true, null);
     }
 
     private Command.Ticketed drop(String name) {
-        return new Command.DropSequence(ticket(), "public", name, false);
+        return new DropSequenceCommand(ticket(), "public", name, false);
     }
 
     private Ticket ticket() {

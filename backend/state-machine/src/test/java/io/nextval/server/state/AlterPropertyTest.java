@@ -9,7 +9,7 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
 
@@ -36,8 +36,8 @@ class AlterPropertyTest {
             }
             SequenceInfo before = info(state);
             boolean restart = random.nextInt(3) == 0;
-            Command.AlterSequence alter =
-                    new Command.AlterSequence(
+            AlterSequenceCommand alter =
+                    new AlterSequenceCommand(
                             call(i),
                             "public",
                             "s",

@@ -2,7 +2,10 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.SetSequenceOwnerCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
@@ -160,10 +163,10 @@ class BlockPropertyTest {
 
     private Command ownersCommand() {
         return switch (random.nextInt(3)) {
-            case 0 -> new Command.SetValue(ticket(), "public", "s", 7, random.nextBoolean());
-            case 1 -> new Command.SetSequenceOwner(ticket(), "public", "s", ++calls);
+            case 0 -> new SetValueCommand(ticket(), "public", "s", 7, random.nextBoolean());
+            case 1 -> new SetSequenceOwnerCommand(ticket(), "public", "s", ++calls);
             default ->
-                    new Command.AlterSequence(
+                    new AlterSequenceCommand(
                             ticket(), "public", "s", false, SequenceOptions.NONE, true, null);
         };
     }
@@ -171,7 +174,7 @@ class BlockPropertyTest {
     private Command cache(long values) {
         SequenceOptions options =
                 new SequenceOptions(null, null, null, null, null, null, values, null);
-        return new Command.AlterSequence(ticket(), "public", "s", false, options, false, null);
+        return new AlterSequenceCommand(ticket(), "public", "s", false, options, false, null);
     }
 
     private Answer ask(Command command) {

@@ -15,8 +15,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetSequenceOwnerCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -63,7 +71,7 @@ class BlockTest {
         one(state, createSequence(call(1), "s", cached()));
 
         assertThat(one(state, next(call(2), "s", 7))).isEqualTo(block(1, 7, 0, 50));
-        assertThat(one(state, new Command.NextByName(call(3), "public", "s", 7, true)))
+        assertThat(one(state, new NextByNameCommand(call(3), "public", "s", 7, true)))
                 .as("all or nothing")
                 .isInstanceOf(Answer.Granted.class);
         SequenceOptions noCache = new SequenceOptions(null, null, null, null, null, null, 1L, null);
@@ -151,13 +159,13 @@ class BlockTest {
         one(state, START, createSequence(call(1), "s", cached()));
         one(state, START, reserve(call(2), "s", 500, 10_000));
 
-        Answer set = one(state, START + 1, new Command.SetValue(call(3), "public", "s", 9, true));
+        Answer set = one(state, START + 1, new SetValueCommand(call(3), "public", "s", 9, true));
         assertThat(set).isInstanceOf(Answer.Held.class);
         assertThat(((Answer.Held) set).answer()).isInstanceOf(Answer.Granted.class);
         assertThat(one(state, END - 1, alter(call(4), SequenceOptions.NONE, true)))
                 .isEqualTo(new Answer.Held(END, Answers.DONE));
         assertThat(one(state, grant(call(5), true))).isEqualTo(new Answer.Held(END, Answers.DONE));
-        assertThat(one(state, new Command.SetSequenceOwner(call(6), "public", "s", 4)))
+        assertThat(one(state, new SetSequenceOwnerCommand(call(6), "public", "s", 4)))
                 .isEqualTo(new Answer.Held(END, Answers.DONE));
         assertThat(one(state, dropSequence(call(7), "s")))
                 .isEqualTo(new Answer.Held(END, Answers.DONE));
@@ -169,9 +177,9 @@ class BlockTest {
         one(state, START, reserve(call(2), "s", 500, 10_000));
 
         assertThat(one(state, grant(call(3), false))).isEqualTo(Answers.DONE);
-        assertThat(one(state, new Command.CommentSequence(call(4), "public", "s", "c")))
+        assertThat(one(state, new CommentSequenceCommand(call(4), "public", "s", "c")))
                 .isEqualTo(Answers.DONE);
-        assertThat(sqlStateOf(one(state, new Command.SetValue(call(5), "public", "s", 0, true))))
+        assertThat(sqlStateOf(one(state, new SetValueCommand(call(5), "public", "s", 0, true))))
                 .isEqualTo("22003");
         assertThat(one(state, END, alter(call(6), SequenceOptions.NONE, true)))
                 .isEqualTo(Answers.DONE);
@@ -208,16 +216,16 @@ class BlockTest {
     @Test
     void holdsWhatFindsItselfDoneAlready() {
         reserved();
-        Command give = new Command.SetSequenceOwner(call(3), "public", "s", 4);
+        Command give = new SetSequenceOwnerCommand(call(3), "public", "s", 4);
         assertThat(one(state, give)).isEqualTo(new Answer.Held(END, Answers.DONE));
-        assertThat(one(state, new Command.SetSequenceOwner(call(4), "public", "s", 4)))
+        assertThat(one(state, new SetSequenceOwnerCommand(call(4), "public", "s", 4)))
                 .isEqualTo(new Answer.Held(END, Answers.DONE));
 
         one(state, dropSequence(call(5), "s"));
         assertThat(
                         one(
                                 state,
-                                new Command.AlterSequence(
+                                new AlterSequenceCommand(
                                         call(6),
                                         "public",
                                         "s",
@@ -299,19 +307,19 @@ class BlockTest {
     }
 
     private static Command dropIfExists(Ticket ticket) {
-        return new Command.DropSequence(ticket, "public", "s", true);
+        return new DropSequenceCommand(ticket, "public", "s", true);
     }
 
     private static Command createIfNotExists(Ticket ticket) {
-        return new Command.CreateSequence(ticket, "public", "s", cached(), true, 0);
+        return new CreateSequenceCommand(ticket, "public", "s", cached(), true, 0);
     }
 
     private static Command alter(Ticket ticket, SequenceOptions options, boolean restart) {
-        return new Command.AlterSequence(ticket, "public", "s", false, options, restart, null);
+        return new AlterSequenceCommand(ticket, "public", "s", false, options, restart, null);
     }
 
     private static Command grant(Ticket ticket, boolean revoke) {
-        return new Command.GrantOnSequence(
+        return new GrantOnSequenceCommand(
                 ticket, "public", "s", revoke, Privileges.USAGE, List.of(5L));
     }
 

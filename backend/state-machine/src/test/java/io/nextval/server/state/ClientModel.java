@@ -2,8 +2,14 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForDatabaseCommand;
+import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.wire.Ticket;
@@ -70,7 +76,7 @@ final class ClientModel {
                 } else if (isNew && answers.get(i) instanceof Answer.Granted granted) {
                     if (granted.increment() != 0) {
                         checkNoGapNoOverlap(granted, moved, state);
-                    } else if (bare(command) instanceof Command.EndNumbers) {
+                    } else if (bare(command) instanceof EndNumbersCommand) {
                         ended += granted.first();
                     }
                 } else if (isNew && answers.get(i) instanceof Answer.Held held) {
@@ -84,7 +90,7 @@ final class ClientModel {
                         .as("registration %s is used again", registration)
                         .isTrue();
                 lastSeen.put(registration, timeMillis);
-            } else if (command instanceof Command.NumberFor number
+            } else if (command instanceof NumberForCommand number
                     && answers.get(i) instanceof Answer.Granted granted) {
                 checkKey(number, granted, moved, state);
             }
@@ -93,8 +99,8 @@ final class ClientModel {
 
     /** The command without who asks, and for which database. */
     static Command bare(Command command) {
-        Command asked = command instanceof Command.As as ? as.command() : command;
-        return asked instanceof Command.ForDatabase of ? of.command() : asked;
+        Command asked = command instanceof AsUserCommand as ? as.command() : command;
+        return asked instanceof ForDatabaseCommand of ? of.command() : asked;
     }
 
     private static Answer.Granted granted(Answer.Reserved reserved) {
@@ -113,9 +119,9 @@ final class ClientModel {
         for (Command asked : batch.commands()) {
             Command command = bare(asked);
             SequenceName name = null;
-            if (command instanceof Command.AlterSequence alter) {
+            if (command instanceof AlterSequenceCommand alter) {
                 name = new SequenceName(alter.schema(), alter.name());
-            } else if (command instanceof Command.SetValue set) {
+            } else if (command instanceof SetValueCommand set) {
                 name = new SequenceName(set.schema(), set.name());
             }
             Sequence sequence = name == null ? null : state.sequences().find(name);
@@ -156,7 +162,7 @@ final class ClientModel {
      * The first number of a key is the next one, and the others are the same as long as it holds.
      */
     private void checkKey(
-            Command.NumberFor asked, Answer.Granted granted, Set<Long> moved, GroupState state) {
+            NumberForCommand asked, Answer.Granted granted, Set<Long> moved, GroupState state) {
         Keyed key = new Keyed(granted.sequenceId(), asked.key());
         Sequence sequence = state.sequences().find(granted.sequenceId());
         if (sequence == null || moved.contains(granted.sequenceId())) {

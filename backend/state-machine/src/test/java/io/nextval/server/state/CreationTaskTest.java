@@ -3,6 +3,8 @@ package io.nextval.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.Target;
@@ -70,8 +72,8 @@ class CreationTaskTest {
             if (next == null) {
                 world.catalog(
                         now.decided()
-                                ? new Command.CompleteTask(now.id())
-                                : new Command.DecideTask(now.id(), findings));
+                                ? new CompleteTaskCommand(now.id())
+                                : new DecideTaskCommand(now.id(), findings));
                 task = null;
                 return;
             }

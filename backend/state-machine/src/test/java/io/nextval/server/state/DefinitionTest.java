@@ -13,6 +13,9 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 
@@ -61,7 +64,7 @@ class DefinitionTest {
         assertThat(sqlStateOf(refused)).isEqualTo("42P07");
         assertThat(messageOf(refused)).isEqualTo("relation \"orders\" already exists");
         Command lenient =
-                new Command.CreateSequence(call(++calls), "public", "orders", plain(), true, 0);
+                new CreateSequenceCommand(call(++calls), "public", "orders", plain(), true, 0);
         assertThat(one(state, lenient))
                 .isEqualTo(done("42P07", "relation \"orders\" already exists, skipping"));
     }
@@ -70,11 +73,11 @@ class DefinitionTest {
     void keepsTheSameNameInTwoSchemasApart() {
         one(state, createSequence(call(++calls), "orders", plain()));
         Command other =
-                new Command.CreateSequence(call(++calls), "app", "orders", plain(), false, 1);
+                new CreateSequenceCommand(call(++calls), "app", "orders", plain(), false, 1);
         assertThat(one(state, other)).isEqualTo(Answers.DONE);
         one(state, dropSequence(call(++calls), "orders"));
 
-        Command next = new Command.NextByName(call(++calls), "app", "orders", 1, false);
+        Command next = new NextByNameCommand(call(++calls), "app", "orders", 1, false);
         assertThat(one(state, next)).isInstanceOf(Answer.Granted.class);
     }
 
@@ -85,9 +88,9 @@ class DefinitionTest {
         Answer drop = one(state, dropSequence(call(++calls), "none"));
         assertThat(sqlStateOf(drop)).isEqualTo("42P01");
         assertThat(messageOf(drop)).isEqualTo("sequence \"none\" does not exist");
-        Answer other = one(state, new Command.DropSequence(call(++calls), "app", "none", false));
+        Answer other = one(state, new DropSequenceCommand(call(++calls), "app", "none", false));
         assertThat(messageOf(other)).isEqualTo("sequence \"app.none\" does not exist");
-        assertThat(one(state, new Command.DropSequence(call(++calls), "public", "none", true)))
+        assertThat(one(state, new DropSequenceCommand(call(++calls), "public", "none", true)))
                 .isEqualTo(done("00000", "sequence \"none\" does not exist, skipping"));
     }
 

@@ -11,6 +11,11 @@ import static io.nextval.server.state.Requests.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.PrepareTaskCommand;
+import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.sql.DataType;
@@ -32,7 +37,7 @@ class DroppedNumbersTest {
 
     @Test
     void tellsTheLastNumberAndTheWayToGoOnBehindIt() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 4711);
 
         assertThat(create("orders", plain()))
@@ -45,7 +50,7 @@ class DroppedNumbersTest {
 
     @Test
     void quotesNamesThatNeedIt() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("Mixed \"Case\"", plain(), 1);
 
         assertThat(create("Mixed \"Case\"", plain()).get(0))
@@ -55,14 +60,14 @@ class DroppedNumbersTest {
     @Test
     void remembersNothingBeforeAllNodesDo() {
         drop("orders", plain(), 4711);
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
 
         assertThat(create("orders", plain())).isEmpty();
     }
 
     @Test
     void hasNothingToTellOfASequenceThatGaveNothing() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 0);
 
         assertThat(create("orders", plain())).isEmpty();
@@ -71,7 +76,7 @@ class DroppedNumbersTest {
     /** Tools create and drop again what they find missing, and must not cover the traces. */
     @Test
     void remembersTheFarthestOfThoseThatHadTheName() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 4711);
         drop("orders", plain(), 3);
         drop("orders", plain(), 0);
@@ -84,7 +89,7 @@ class DroppedNumbersTest {
 
     @Test
     void hasNothingToTellWhereNoNumberCanComeTwice() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 100);
 
         assertThat(create("orders", bounded(101, 1, 1, MAX, false))).isEmpty();
@@ -95,7 +100,7 @@ class DroppedNumbersTest {
     /** An application that asks for every 50th number uses those between by itself. */
     @Test
     void leavesRoomForTheLongerStep() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 100);
         assertThat(create("orders", bounded(1, 50, 1, MAX, false)).get(0))
                 .endsWith("RESTART WITH 150");
@@ -108,7 +113,7 @@ class DroppedNumbersTest {
 
     @Test
     void offersNoNumberThatTheNewSequenceCanNotHave() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), MAX);
         assertThat(create("orders", plain()))
                 .containsExactly(
@@ -118,7 +123,7 @@ class DroppedNumbersTest {
 
     @Test
     void comesWithOtherNotices() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 7);
         SequenceDefinition ordered =
                 new SequenceDefinition(DataType.BIGINT, 1, 1, 1, MAX, false, 50, true);
@@ -128,18 +133,18 @@ class DroppedNumbersTest {
 
     @Test
     void remembersWhatWentWithItsSchemaOrWithOthers() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         for (String schema : List.of("app", "public")) {
             for (String name : List.of("a", "b", "c")) {
                 one(state, create(schema, name, schema.equals("app") ? 1 : 0));
-                one(state, new Command.NextByName(ticket(), schema, name, 7, true));
+                one(state, new NextByNameCommand(ticket(), schema, name, 7, true));
             }
         }
-        one(state, new Command.PrepareTask(1, List.of(), List.of(new SchemaRef(1, "app")), 0));
-        one(state, new Command.FinishTask(1, true));
+        one(state, new PrepareTaskCommand(1, List.of(), List.of(new SchemaRef(1, "app")), 0));
+        one(state, new FinishTaskCommand(1, true));
         List<Target> two = List.of(new Target("public", "a"), new Target("public", "b"));
-        one(state, new Command.PrepareTask(2, two, List.of(), 0));
-        one(state, new Command.FinishTask(2, true));
+        one(state, new PrepareTaskCommand(2, two, List.of(), 0));
+        one(state, new FinishTaskCommand(2, true));
 
         for (String name : List.of("a", "b", "c")) {
             assertThat(messages(one(state, create("app", name, 2))).get(0))
@@ -152,7 +157,7 @@ class DroppedNumbersTest {
     @Test
     void forgetsAfterThirtyDaysOfLogTime() {
         long month = StateLimits.DROPPED_NUMBERS_RETENTION_MILLIS;
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("a", plain(), 7);
         long dropped = state.logTimeMillis();
         passTo(dropped + month - 1);
@@ -165,7 +170,7 @@ class DroppedNumbersTest {
 
     @Test
     void remembersAsManyNamesAsTheLimitTheLatestOnes() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         int limit = StateLimits.DROPPED_NUMBERS_MAX;
         for (int i = 0; i <= limit; i++) {
             drop("s" + i, plain(), 1);
@@ -178,7 +183,7 @@ class DroppedNumbersTest {
 
     @Test
     void keepsItInSnapshots() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         drop("orders", plain(), 4711);
         byte[] snapshot = state.snapshot();
         state = GroupState.restore(snapshot);
@@ -211,7 +216,7 @@ class DroppedNumbersTest {
     }
 
     private Command create(String schema, String name, long schemaId) {
-        return new Command.CreateSequence(ticket(), schema, name, plain(), false, schemaId);
+        return new CreateSequenceCommand(ticket(), schema, name, plain(), false, schemaId);
     }
 
     private static List<String> messages(Answer answer) {

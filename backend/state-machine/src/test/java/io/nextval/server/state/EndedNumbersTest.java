@@ -13,7 +13,11 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -62,7 +66,7 @@ class EndedNumbersTest {
     }
 
     private Command end(@Nullable String reason, Long... numbers) {
-        return new Command.EndNumbers(call(++calls), "public", NAME, List.of(numbers), reason);
+        return new EndNumbersCommand(call(++calls), "public", NAME, List.of(numbers), reason);
     }
 
     private Answer settle(Long... numbers) {
@@ -85,7 +89,7 @@ class EndedNumbersTest {
     private Answer alter(SequenceOptions options, boolean restart, @Nullable Long with) {
         return one(
                 state,
-                new Command.AlterSequence(
+                new AlterSequenceCommand(
                         call(++calls), "public", NAME, false, options, restart, with));
     }
 
@@ -142,7 +146,7 @@ class EndedNumbersTest {
         draw(2);
         assertThat(sqlStateOf(one(state, as(5, end(null, 1L))))).isEqualTo("42501");
         assertThat(count(settle(1L, 2L))).isEqualTo(2);
-        Command forget = new Command.ForgetNumbers(call(++calls), "public", NAME, 1);
+        Command forget = new ForgetNumbersCommand(call(++calls), "public", NAME, 1);
         assertThat(sqlStateOf(one(state, as(5, forget)))).isEqualTo("42501");
     }
 
@@ -164,7 +168,7 @@ class EndedNumbersTest {
     }
 
     private Answer setValue(long value, boolean called) {
-        return one(state, new Command.SetValue(call(++calls), "public", NAME, value, called));
+        return one(state, new SetValueCommand(call(++calls), "public", NAME, value, called));
     }
 
     private static SequenceOptions downwards() {
@@ -217,7 +221,7 @@ class EndedNumbersTest {
     }
 
     private Answer forget(long upTo) {
-        return one(state, new Command.ForgetNumbers(call(++calls), "public", NAME, upTo));
+        return one(state, new ForgetNumbersCommand(call(++calls), "public", NAME, upTo));
     }
 
     @Test
@@ -241,7 +245,7 @@ class EndedNumbersTest {
         assertThat(sqlStateOf(one(state, drawing(1)))).isEqualTo("54000");
 
         settle(1L);
-        one(state, new Command.ForgetNumbers(call(++calls), "public", NAME, 1));
+        one(state, new ForgetNumbersCommand(call(++calls), "public", NAME, 1));
         assertThat(count(one(state, drawing(1)))).isEqualTo(room + 1);
         assertThat(sqlStateOf(one(state, drawing(1)))).isEqualTo("54000");
     }

@@ -11,9 +11,11 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
-import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ class GenesisTest {
         assertThat(one(state, next(call(1), 4096, 1))).isEqualTo(Answers.MOVED);
         assertThat(one(state, dropSequence(call(1), "orders"))).isEqualTo(Answers.MOVED);
 
-        one(state, new Command.AdoptSlots(0, 4095));
+        one(state, new AdoptSlotsCommand(0, 4095));
         assertThat(one(state, createSequence(call(1), "orders", plain()))).isEqualTo(Answers.DONE);
     }
 
@@ -45,13 +47,13 @@ class GenesisTest {
                 new Batch(
                         0,
                         List.of(
-                                new Command.AdoptSlots(100, 199),
-                                new Command.AdoptSlots(0, 9),
-                                new Command.AdoptSlots(200, 300))));
+                                new AdoptSlotsCommand(100, 199),
+                                new AdoptSlotsCommand(0, 9),
+                                new AdoptSlotsCommand(200, 300))));
         List<SlotRun> given = List.of(new SlotRun(0, 9, 2), new SlotRun(100, 300, 2));
         assertThat(state.ownedSlots()).isEqualTo(given);
 
-        Answer late = one(state, new Command.AdoptSlots(400, 500));
+        Answer late = one(state, new AdoptSlotsCommand(400, 500));
         assertThat(late)
                 .isEqualTo(
                         new Answer.Done(
@@ -66,7 +68,7 @@ class GenesisTest {
     void answersForItsOwnSlotsOnly() {
         int slot = Slots.of("public", "orders");
         GroupState state = GroupState.empty(1);
-        one(state, new Command.AdoptSlots(slot, slot));
+        one(state, new AdoptSlotsCommand(slot, slot));
         one(state, register(1));
 
         assertThat(one(state, createSequence(call(1), "orders", plain()))).isEqualTo(Answers.DONE);
@@ -79,18 +81,18 @@ class GenesisTest {
     @Test
     void refusesSlotsThatDoNotExist() {
         GroupState state = GroupState.empty(1);
-        assertThat(sqlStateOf(one(state, new Command.AdoptSlots(5, 4)))).isEqualTo("22023");
-        assertThat(sqlStateOf(one(state, new Command.AdoptSlots(-1, 4)))).isEqualTo("22023");
-        assertThat(sqlStateOf(one(state, new Command.AdoptSlots(0, 4096)))).isEqualTo("22023");
+        assertThat(sqlStateOf(one(state, new AdoptSlotsCommand(5, 4)))).isEqualTo("22023");
+        assertThat(sqlStateOf(one(state, new AdoptSlotsCommand(-1, 4)))).isEqualTo("22023");
+        assertThat(sqlStateOf(one(state, new AdoptSlotsCommand(0, 4096)))).isEqualTo("22023");
         assertThat(state.ownedSlots()).isEmpty();
     }
 
     @Test
     void recordsNodesByIdAndNewAddressesOfAKnownOne() {
         GroupState catalog = GroupState.empty(0);
-        one(catalog, new Command.RecordNode(node("n2", 2, "b:1")));
-        one(catalog, new Command.RecordNode(node("n1", 1, "a:1")));
-        one(catalog, new Command.RecordNode(node("n2", 2, "b:2")));
+        one(catalog, new RecordNodeCommand(node("n2", 2, "b:1")));
+        one(catalog, new RecordNodeCommand(node("n1", 1, "a:1")));
+        one(catalog, new RecordNodeCommand(node("n2", 2, "b:2")));
 
         assertThat(catalog.nodes()).containsExactly(node("n1", 1, "a:1"), node("n2", 2, "b:2"));
     }
@@ -98,9 +100,9 @@ class GenesisTest {
     @Test
     void refusesANodeThatLostItsDataDirectory() {
         GroupState catalog = GroupState.empty(0);
-        one(catalog, new Command.RecordNode(node("n1", 1, "a:1")));
+        one(catalog, new RecordNodeCommand(node("n1", 1, "a:1")));
 
-        Answer refused = one(catalog, new Command.RecordNode(node("n1", 7, "a:1")));
+        Answer refused = one(catalog, new RecordNodeCommand(node("n1", 7, "a:1")));
         assertThat(sqlStateOf(refused)).isEqualTo("NV004");
         assertThat(Requests.messageOf(refused)).contains("\"n1\"");
         assertThat(catalog.nodes()).containsExactly(node("n1", 1, "a:1"));
@@ -112,9 +114,9 @@ class GenesisTest {
         SlotRun low = new SlotRun(0, 2047, 1);
         SlotRun high = new SlotRun(2048, 4095, 2);
 
-        assertThat(one(catalog, new Command.AssignSlots(List.of(high, low))))
+        assertThat(one(catalog, new AssignSlotsCommand(List.of(high, low))))
                 .isEqualTo(Answers.DONE);
-        assertThat(one(catalog, new Command.AssignSlots(List.of(new SlotRun(0, 4095, 3)))))
+        assertThat(one(catalog, new AssignSlotsCommand(List.of(new SlotRun(0, 4095, 3)))))
                 .isInstanceOf(Answer.Done.class);
         assertThat(catalog.slots()).containsExactly(low, high);
     }
@@ -130,7 +132,7 @@ class GenesisTest {
                         new SlotRun(20, 4096, 2),
                         new SlotRun(-1, 4, 2),
                         new SlotRun(20, 30, 0))) {
-            Answer answer = one(catalog, new Command.AssignSlots(List.of(first, wrong)));
+            Answer answer = one(catalog, new AssignSlotsCommand(List.of(first, wrong)));
             assertThat(sqlStateOf(answer)).as("%s", wrong).isEqualTo("22023");
         }
         assertThat(catalog.slots()).isEmpty();
@@ -142,9 +144,9 @@ class GenesisTest {
         GroupState sequencer = GroupState.empty(1);
         List<SlotRun> all = List.of(new SlotRun(0, 4095, 1));
 
-        assertThat(sqlStateOf(one(catalog, new Command.AdoptSlots(0, 1)))).isEqualTo("NV005");
-        assertThat(sqlStateOf(one(sequencer, new Command.AssignSlots(all)))).isEqualTo("NV005");
-        assertThat(sqlStateOf(one(sequencer, new Command.RecordNode(node("n1", 1, "a:1")))))
+        assertThat(sqlStateOf(one(catalog, new AdoptSlotsCommand(0, 1)))).isEqualTo("NV005");
+        assertThat(sqlStateOf(one(sequencer, new AssignSlotsCommand(all)))).isEqualTo("NV005");
+        assertThat(sqlStateOf(one(sequencer, new RecordNodeCommand(node("n1", 1, "a:1")))))
                 .isEqualTo("NV005");
     }
 

@@ -1,9 +1,23 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.DropUserCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.GrantOnSchemaCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetSequenceOwnerCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.sql.SequenceDefinition;
@@ -22,7 +36,7 @@ final class GoldenAccess {
 
     static List<Batch> sequencer() {
         return List.of(
-                new Batch(7, List.of(new Command.AdoptSlots(0, 4095), Requests.register(1))),
+                new Batch(7, List.of(new AdoptSlotsCommand(0, 4095), Requests.register(1))),
                 new Batch(
                         1_000,
                         List.of(
@@ -39,8 +53,8 @@ final class GoldenAccess {
                 new Batch(
                         9_000,
                         List.of(
-                                new Command.SetValue(ticket(11), "public", "blocks", 9, false),
-                                new Command.AlterSequence(
+                                new SetValueCommand(ticket(11), "public", "blocks", 9, false),
+                                new AlterSequenceCommand(
                                         ticket(12),
                                         "public",
                                         "blocks",
@@ -48,8 +62,8 @@ final class GoldenAccess {
                                         SequenceOptions.NONE,
                                         true,
                                         null),
-                                new Command.SetSequenceOwner(ticket(13), "public", "mine", 6),
-                                new Command.PrepareTask(
+                                new SetSequenceOwnerCommand(ticket(13), "public", "mine", 6),
+                                new PrepareTaskCommand(
                                         4,
                                         List.of(
                                                 new Target("public", "blocks"),
@@ -65,37 +79,37 @@ final class GoldenAccess {
                         7,
                         List.of(
                                 Requests.register(1),
-                                new Command.CreateUser(ticket(1), "root", true, "v1"),
-                                new Command.CreateUser(ticket(2), "anna", false, null),
-                                new Command.CreateUser(ticket(3), "gone", false, "v3"),
-                                new Command.CreateUser(ticket(4), "pg_x", false, null),
-                                as(1, new Command.CreateSchema(ticket(5), "app", false)),
-                                as(2, new Command.CreateSchema(ticket(6), "own", false)),
+                                new CreateUserCommand(ticket(1), "root", true, "v1"),
+                                new CreateUserCommand(ticket(2), "anna", false, null),
+                                new CreateUserCommand(ticket(3), "gone", false, "v3"),
+                                new CreateUserCommand(ticket(4), "pg_x", false, null),
+                                as(1, new CreateSchemaCommand(ticket(5), "app", false)),
+                                as(2, new CreateSchemaCommand(ticket(6), "own", false)),
                                 grant(ticket(7), "app", 2, 0),
                                 grant(ticket(8), "public", 0),
-                                as(2, new Command.AlterUser(ticket(9), "anna", null, true, "v2")),
-                                new Command.DropUser(ticket(10), List.of("gone"), false),
-                                new Command.DropUser(ticket(11), List.of("anna"), false),
-                                new Command.DropUser(ticket(12), List.of("root"), false),
-                                as(3, new Command.CreateSchema(ticket(13), "x", true)))),
+                                as(2, new AlterUserCommand(ticket(9), "anna", null, true, "v2")),
+                                new DropUserCommand(ticket(10), List.of("gone"), false),
+                                new DropUserCommand(ticket(11), List.of("anna"), false),
+                                new DropUserCommand(ticket(12), List.of("root"), false),
+                                as(3, new CreateSchemaCommand(ticket(13), "x", true)))),
                 new Batch(
                         8,
                         List.of(
-                                as(2, new Command.BeginTask(ticket(14), drop)),
-                                as(1, new Command.BeginTask(ticket(15), drop)),
+                                as(2, new BeginTaskCommand(ticket(14), drop)),
+                                as(1, new BeginTaskCommand(ticket(15), drop)),
                                 as(
                                         2,
-                                        new Command.BeginTask(
+                                        new BeginTaskCommand(
                                                 ticket(16),
                                                 new Task.DropSchemas(
                                                         List.of("app"), true, true))))),
                 new Batch(
                         9,
                         List.of(
-                                new Command.DecideTask(
+                                new DecideTaskCommand(
                                         1, List.of(new Finding(0, List.of(), List.of(), 9_000))),
-                                new Command.CompleteTask(1),
-                                new Command.DecideTask(
+                                new CompleteTaskCommand(1),
+                                new DecideTaskCommand(
                                         2, List.of(new Finding(0, List.of(), List.of(), 700))))));
     }
 
@@ -109,12 +123,11 @@ final class GoldenAccess {
 
     private static Command grant(
             Ticket ticket, String name, boolean revoke, int privileges, long... users) {
-        return new Command.GrantOnSequence(
-                ticket, "public", name, revoke, privileges, boxed(users));
+        return new GrantOnSequenceCommand(ticket, "public", name, revoke, privileges, boxed(users));
     }
 
     private static Command grant(Ticket ticket, String schema, long... users) {
-        return new Command.GrantOnSchema(ticket, schema, false, Privileges.CREATE, boxed(users));
+        return new GrantOnSchemaCommand(ticket, schema, false, Privileges.CREATE, boxed(users));
     }
 
     private static List<Long> boxed(long... users) {

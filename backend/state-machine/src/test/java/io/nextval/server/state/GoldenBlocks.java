@@ -1,9 +1,20 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.PrepareTaskCommand;
+import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.wire.Ticket;
@@ -17,7 +28,7 @@ final class GoldenBlocks {
     static List<Batch> sequencer() {
         Target b = new Target("app", "b");
         return List.of(
-                new Batch(7, List.of(new Command.AdoptSlots(0, 4095), Requests.register(1))),
+                new Batch(7, List.of(new AdoptSlotsCommand(0, 4095), Requests.register(1))),
                 new Batch(
                         1_000,
                         List.of(
@@ -25,21 +36,21 @@ final class GoldenBlocks {
                                 create(2, "b"),
                                 create(3, "c"),
                                 Requests.reserve(ticket(4), "a", 100, 10_000),
-                                new Command.Reserve(ticket(5), "app", "b", 100, 60_000),
-                                new Command.Reserve(ticket(6), "app", "c", 100, 100))),
+                                new ReserveCommand(ticket(5), "app", "b", 100, 60_000),
+                                new ReserveCommand(ticket(6), "app", "c", 100, 100))),
                 new Batch(
                         2_000,
                         List.of(
                                 Requests.dropSequence(ticket(7), "a"),
-                                new Command.DropSequence(ticket(8), "public", "a", true),
+                                new DropSequenceCommand(ticket(8), "public", "a", true),
                                 Requests.createSequence(ticket(9), "a", Requests.plain()),
-                                new Command.SetSequenceOwner(ticket(10), "public", "a", 4),
-                                new Command.SetSequenceOwner(ticket(11), "public", "a", 4),
-                                new Command.PrepareTask(
+                                new SetSequenceOwnerCommand(ticket(10), "public", "a", 4),
+                                new SetSequenceOwnerCommand(ticket(11), "public", "a", 4),
+                                new PrepareTaskCommand(
                                         1, List.of(), List.of(new SchemaRef(1, "app")), 0),
-                                new Command.FinishTask(1, true),
-                                new Command.PrepareTask(2, List.of(b), List.of(), 0),
-                                new Command.FinishTask(2, true))));
+                                new FinishTaskCommand(1, true),
+                                new PrepareTaskCommand(2, List.of(b), List.of(), 0),
+                                new FinishTaskCommand(2, true))));
     }
 
     static List<Batch> catalog() {
@@ -50,19 +61,19 @@ final class GoldenBlocks {
                         7,
                         List.of(
                                 Requests.register(1),
-                                new Command.CreateSchema(ticket(1), "app", false),
-                                new Command.BeginTask(ticket(2), drop),
-                                new Command.DecideTask(
+                                new CreateSchemaCommand(ticket(1), "app", false),
+                                new BeginTaskCommand(ticket(2), drop),
+                                new DecideTaskCommand(
                                         1, List.of(new Finding(2, List.of(), List.of(), 9_000))),
-                                new Command.CompleteTask(1),
-                                new Command.BeginTask(ticket(3), drop),
-                                new Command.BeginTask(ticket(4), sequences),
-                                new Command.BeginTask(
+                                new CompleteTaskCommand(1),
+                                new BeginTaskCommand(ticket(3), drop),
+                                new BeginTaskCommand(ticket(4), sequences),
+                                new BeginTaskCommand(
                                         new Ticket(Requests.CLIENT, 5, 5), sequences))));
     }
 
     private static Command create(long call, String name) {
-        return new Command.CreateSequence(ticket(call), "app", name, Requests.cached(), false, 1);
+        return new CreateSequenceCommand(ticket(call), "app", name, Requests.cached(), false, 1);
     }
 
     private static Ticket ticket(long call) {

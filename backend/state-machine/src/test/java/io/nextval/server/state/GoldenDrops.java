@@ -5,8 +5,9 @@ import static io.nextval.server.state.Requests.dropSequence;
 import static io.nextval.server.state.Requests.next;
 import static io.nextval.server.state.Requests.plain;
 
+import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
-import io.nextval.server.command.Command;
+import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.wire.Ticket;
 
 import java.util.List;
@@ -20,7 +21,7 @@ final class GoldenDrops {
                 new Batch(
                         7,
                         List.of(
-                                new Command.AdoptSlots(0, 4095),
+                                new AdoptSlotsCommand(0, 4095),
                                 Requests.register(1),
                                 createSequence(ticket(1), "a", plain()),
                                 next(ticket(2), "a", 5),
@@ -29,12 +30,12 @@ final class GoldenDrops {
                 new Batch(
                         8,
                         List.of(
-                                new Command.RememberDrops(),
+                                new RememberDropsCommand(),
                                 next(ticket(5), "a", 44),
                                 createSequence(ticket(6), "b", plain()),
                                 dropSequence(ticket(7), "b"),
                                 dropSequence(ticket(8), "a"),
-                                new Command.RememberDrops())),
+                                new RememberDropsCommand())),
                 new Batch(
                         9,
                         List.of(

@@ -1,9 +1,17 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
-import io.nextval.server.command.Command;
+import io.nextval.server.command.BeginTaskCommand;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.GrantOnSchemasCommand;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
@@ -23,7 +31,7 @@ final class GoldenGrants {
     static List<Batch> sequencer() {
         List<Target> both = List.of(target("mine"), target("blocks"));
         return List.of(
-                new Batch(7, List.of(new Command.AdoptSlots(0, 4095), Requests.register(1))),
+                new Batch(7, List.of(new AdoptSlotsCommand(0, 4095), Requests.register(1))),
                 new Batch(
                         1_000,
                         List.of(
@@ -33,21 +41,21 @@ final class GoldenGrants {
                                                 ticket(1), "mine", Requests.plain())),
                                 Requests.createSequence(ticket(2), "blocks", Requests.cached()),
                                 Requests.reserve(ticket(3), "blocks", 500, 10_000),
-                                new Command.PrepareTask(1, both, List.of(), 0, GRANT),
-                                new Command.FinishTask(1, true),
-                                new Command.PrepareTask(2, both, List.of(), 5, GRANT),
-                                new Command.FinishTask(2, false),
-                                new Command.PrepareTask(
+                                new PrepareTaskCommand(1, both, List.of(), 0, GRANT),
+                                new FinishTaskCommand(1, true),
+                                new PrepareTaskCommand(2, both, List.of(), 5, GRANT),
+                                new FinishTaskCommand(2, false),
+                                new PrepareTaskCommand(
                                         3,
                                         List.of(target("gone"), target("mine")),
                                         List.of(),
                                         9,
                                         REVOKE),
-                                new Command.FinishTask(3, false))),
+                                new FinishTaskCommand(3, false))),
                 new Batch(
                         2_000,
                         List.of(
-                                new Command.PrepareTask(
+                                new PrepareTaskCommand(
                                         4,
                                         List.of(),
                                         List.of(new SchemaRef(0, "public")),
@@ -68,24 +76,24 @@ final class GoldenGrants {
                         7,
                         List.of(
                                 Requests.register(1),
-                                new Command.CreateUser(ticket(1), "root", true, "v1"),
-                                new Command.CreateUser(ticket(2), "anna", false, null),
-                                new Command.CreateSchema(ticket(3), "app", false),
-                                new Command.GrantOnSchemas(
+                                new CreateUserCommand(ticket(1), "root", true, "v1"),
+                                new CreateUserCommand(ticket(2), "anna", false, null),
+                                new CreateSchemaCommand(ticket(3), "app", false),
+                                new GrantOnSchemasCommand(
                                         ticket(4), List.of("app", "public"), create),
-                                new Command.GrantOnSchemas(
+                                new GrantOnSchemasCommand(
                                         ticket(5), List.of("public", "none"), create),
                                 Requests.as(
                                         2,
-                                        new Command.GrantOnSchemas(
+                                        new GrantOnSchemasCommand(
                                                 ticket(6), List.of("app", "public"), create)),
-                                Requests.as(2, new Command.BeginTask(ticket(7), named)),
-                                new Command.BeginTask(ticket(8), unknown),
-                                new Command.BeginTask(ticket(9), all))),
+                                Requests.as(2, new BeginTaskCommand(ticket(7), named)),
+                                new BeginTaskCommand(ticket(8), unknown),
+                                new BeginTaskCommand(ticket(9), all))),
                 new Batch(
                         8,
                         List.of(
-                                new Command.DecideTask(
+                                new DecideTaskCommand(
                                         1,
                                         List.of(
                                                 new Finding(
@@ -95,8 +103,8 @@ final class GoldenGrants {
                                                         0,
                                                         List.of(target("b")),
                                                         ""))),
-                                new Command.CompleteTask(1),
-                                new Command.DecideTask(
+                                new CompleteTaskCommand(1),
+                                new DecideTaskCommand(
                                         3, List.of(new Finding(0, List.of(), List.of(), 900))))));
     }
 

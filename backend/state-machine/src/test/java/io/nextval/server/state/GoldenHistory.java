@@ -7,10 +7,14 @@ import static io.nextval.server.state.Requests.next;
 import static io.nextval.server.state.Requests.plain;
 import static io.nextval.server.state.Requests.register;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
@@ -36,9 +40,7 @@ public final class GoldenHistory {
         return List.of(
                 new Batch(
                         1_795_000_000_000L,
-                        List.of(
-                                new Command.AdoptSlots(0, 2000),
-                                new Command.AdoptSlots(2500, 4095))),
+                        List.of(new AdoptSlotsCommand(0, 2000), new AdoptSlotsCommand(2500, 4095))),
                 new Batch(
                         1_795_000_000_100L,
                         List.of(register(1), register(2), register(1), register(3))),
@@ -70,7 +72,7 @@ public final class GoldenHistory {
                                 createSequence(ticket(4, 2, 1), "orders", plain()),
                                 next(ticket(4, 7, 1), 4096 + 3141, 1),
                                 next(ticket(4, 5, 1), 2 * 4096 + 3141, 1L << 62),
-                                new Command.DropSequence(ticket(4, 6, 1), "app", "old", true))),
+                                new DropSequenceCommand(ticket(4, 6, 1), "app", "old", true))),
                 new Batch(
                         1_795_000_000_000L,
                         List.of(register(1), register(4), next(ticket(5, 3, 2), "wheel", 12))));
@@ -81,13 +83,13 @@ public final class GoldenHistory {
                 new Batch(
                         5,
                         List.of(
-                                new Command.RecordNode(node("n2", 2)),
-                                new Command.RecordNode(node("n1", 1)),
-                                new Command.RecordNode(node("n1", 9)))),
+                                new RecordNodeCommand(node("n2", 2)),
+                                new RecordNodeCommand(node("n1", 1)),
+                                new RecordNodeCommand(node("n1", 9)))),
                 new Batch(
                         9,
                         List.of(
-                                new Command.AssignSlots(
+                                new AssignSlotsCommand(
                                         List.of(
                                                 new SlotRun(2048, 4095, 2),
                                                 new SlotRun(0, 2047, 1))),

@@ -1,9 +1,20 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.sql.DataType;
@@ -22,7 +33,7 @@ final class GoldenTasks {
                 new SequenceOptions(
                         DataType.INTEGER, null, 5L, null, new Bound(null), true, 20L, null);
         return List.of(
-                new Batch(7, List.of(new Command.AdoptSlots(0, 4095), Requests.register(1))),
+                new Batch(7, List.of(new AdoptSlotsCommand(0, 4095), Requests.register(1))),
                 new Batch(
                         8,
                         List.of(
@@ -30,9 +41,9 @@ final class GoldenTasks {
                                 create(2, "app", "a", 3),
                                 create(3, "app", "b", 3),
                                 create(4, "old", "c", 1),
-                                new Command.AlterSequence(
+                                new AlterSequenceCommand(
                                         ticket(5), "public", "orders", false, options, false, null),
-                                new Command.AlterSequence(
+                                new AlterSequenceCommand(
                                         ticket(6),
                                         "public",
                                         "orders",
@@ -40,22 +51,22 @@ final class GoldenTasks {
                                         SequenceOptions.NONE,
                                         true,
                                         -3L),
-                                new Command.SetValue(ticket(7), "app", "a", 9, true),
-                                new Command.SetValue(ticket(8), "app", "a", 0, true),
-                                new Command.CommentSequence(ticket(9), "app", "a", "der Zähler"))),
+                                new SetValueCommand(ticket(7), "app", "a", 9, true),
+                                new SetValueCommand(ticket(8), "app", "a", 0, true),
+                                new CommentSequenceCommand(ticket(9), "app", "a", "der Zähler"))),
                 new Batch(
                         9,
                         List.of(
-                                new Command.PrepareTask(
+                                new PrepareTaskCommand(
                                         1, List.of(), List.of(new SchemaRef(1, "old")), 0),
-                                new Command.FinishTask(1, true),
-                                new Command.PrepareTask(
+                                new FinishTaskCommand(1, true),
+                                new PrepareTaskCommand(
                                         4,
                                         List.of(target("a"), target("gone")),
                                         List.of(new SchemaRef(2, "more")),
                                         0),
                                 Requests.next(ticket(10), 4642, 1),
-                                new Command.SetValue(ticket(11), "app", "a", 9, true),
+                                new SetValueCommand(ticket(11), "app", "a", 9, true),
                                 create(12, "old", "c", 1))));
     }
 
@@ -67,27 +78,27 @@ final class GoldenTasks {
                         7,
                         List.of(
                                 Requests.register(1),
-                                new Command.CreateSchema(ticket(1), "app", false),
-                                new Command.CreateSchema(ticket(2), "app", true),
-                                new Command.CreateSchema(ticket(3), "pg_mine", true),
-                                new Command.CreateSchema(ticket(4), "old", false),
-                                new Command.BeginTask(ticket(5), drop),
-                                new Command.BeginTask(ticket(6), schemas),
-                                new Command.BeginTask(ticket(7), drop))),
+                                new CreateSchemaCommand(ticket(1), "app", false),
+                                new CreateSchemaCommand(ticket(2), "app", true),
+                                new CreateSchemaCommand(ticket(3), "pg_mine", true),
+                                new CreateSchemaCommand(ticket(4), "old", false),
+                                new BeginTaskCommand(ticket(5), drop),
+                                new BeginTaskCommand(ticket(6), schemas),
+                                new BeginTaskCommand(ticket(7), drop))),
                 new Batch(
                         8,
                         List.of(
-                                new Command.DecideTask(
+                                new DecideTaskCommand(
                                         1, List.of(new Finding(1, List.of(target("gone"))))),
-                                new Command.CompleteTask(1),
-                                new Command.CompleteTask(1),
-                                new Command.CreateSchema(ticket(8), "none", false),
-                                new Command.DecideTask(
+                                new CompleteTaskCommand(1),
+                                new CompleteTaskCommand(1),
+                                new CreateSchemaCommand(ticket(8), "none", false),
+                                new DecideTaskCommand(
                                         2, List.of(new Finding(2, List.of(target("a"))))))));
     }
 
     private static Command create(long call, String schema, String name, long schemaId) {
-        return new Command.CreateSequence(
+        return new CreateSequenceCommand(
                 ticket(call), schema, name, Requests.plain(), false, schemaId);
     }
 

@@ -7,7 +7,12 @@ import static io.nextval.server.state.Requests.readyGroup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -44,7 +49,7 @@ class KeysTest {
     }
 
     private long numberFor(String key) {
-        Answer answer = one(state, new Command.NumberFor(0, false, "public", "s", key, false));
+        Answer answer = one(state, new NumberForCommand(0, false, "public", "s", key, false));
         return ((Answer.Granted) answer).first();
     }
 
@@ -57,7 +62,7 @@ class KeysTest {
     private void alter(long call, SequenceOptions options, boolean restart) {
         one(
                 state,
-                new Command.AlterSequence(
+                new AlterSequenceCommand(
                         new Ticket(registration, call, 1),
                         "public",
                         "s",
@@ -68,7 +73,7 @@ class KeysTest {
     }
 
     private void pass(long millis) {
-        one(state, state.logTimeMillis() + millis, new Command.Barrier(1, 1));
+        one(state, state.logTimeMillis() + millis, new BarrierCommand(1, 1));
     }
 
     @Test
@@ -112,8 +117,8 @@ class KeysTest {
     @Test
     void withoutRoomOnlyKnownKeysGetTheirNumber() {
         assertThat(numberFor("a")).isEqualTo(1);
-        Command known = new Command.NumberFor(0, false, "public", "s", "a", true);
-        Command fresh = new Command.NumberFor(0, false, "public", "s", "b", true);
+        Command known = new NumberForCommand(0, false, "public", "s", "a", true);
+        Command fresh = new NumberForCommand(0, false, "public", "s", "b", true);
 
         assertThat(one(state, known)).isInstanceOf(Answer.Granted.class);
         assertThat(one(state, fresh))
@@ -132,13 +137,13 @@ class KeysTest {
         state = readyGroup();
         one(state, createSequence(call(1), "other", kept(1)));
         one(state, createSequence(call(2), "s", kept(86_400)));
-        one(state, new Command.SetValue(call(3), "public", "s", 650, true));
+        one(state, new SetValueCommand(call(3), "public", "s", 650, true));
         long call = 4;
         for (int part = 0; part < DumpedKeys.PARTS; part++) {
             List<DumpedKeys> some = from.dumpedKeys(part);
             for (DumpedKeys keys : some) {
                 assertThat(keys.sequence()).isEqualTo(new SequenceName("public", "s"));
-                Command add = new Command.AddKeys(call(call++), "public", "s", keys.packed());
+                Command add = new AddKeysCommand(call(call++), "public", "s", keys.packed());
                 assertThat(one(state, add)).isEqualTo(Answers.DONE);
             }
         }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.state.snapshot.SnapshotWriter;
 
 import org.junit.jupiter.api.Test;
@@ -85,7 +86,7 @@ class LargeKeysTest {
         tell("ms to read it", millis(begin));
         tell("MB of heap then", heapMegabytes());
         assertThat(state.keyCount()).isEqualTo(KEYS);
-        Command another = new Command.NumberFor(0, false, "public", "s", "another", false);
+        Command another = new NumberForCommand(0, false, "public", "s", "another", false);
         assertThat(one(state, another) instanceof Answer.Granted)
                 .as("room for another key")
                 .isEqualTo(KEYS < StateLimits.KEYS_PER_GROUP_MAX);
@@ -94,7 +95,7 @@ class LargeKeysTest {
     private void apply(GroupState state, int firstKey) {
         List<Command> commands = new ArrayList<>(IN_ENTRY);
         for (int i = firstKey; i < firstKey + IN_ENTRY; i++) {
-            commands.add(new Command.NumberFor(0, false, "public", "s", "order " + i, false));
+            commands.add(new NumberForCommand(0, false, "public", "s", "order " + i, false));
         }
         Batch batch = new Batch(state.logTimeMillis() + 1, commands);
         long from = cpuNanos();

@@ -13,11 +13,23 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.client.ClientLimits;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.DropUserCommand;
 import io.nextval.server.command.Finding;
 import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.GrantOnSchemasCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.wire.Ticket;
@@ -107,15 +119,15 @@ class LimitsTest {
     @Test
     void leavesRoomForTheClientsOfOtherUsers() {
         for (long user = 1; user <= 3; user++) {
-            Answer answer = one(state, new Command.RegisterClient(user, new UUID(user, 0)));
+            Answer answer = one(state, new RegisterClientCommand(user, new UUID(user, 0)));
             for (int i = 1; answer instanceof Answer.Registered; i++) {
-                answer = one(state, new Command.RegisterClient(user, new UUID(user, i)));
+                answer = one(state, new RegisterClientCommand(user, new UUID(user, i)));
             }
             assertThat(sqlStateOf(answer)).isEqualTo("53300");
         }
         assertThat(state.clients().size()).isGreaterThan(StateLimits.CLIENTS_PER_GROUP_MAX / 2);
         for (int i = 0; i < 5_000; i++) {
-            assertThat(one(state, new Command.RegisterClient(4, new UUID(4, i))))
+            assertThat(one(state, new RegisterClientCommand(4, new UUID(4, i))))
                     .isInstanceOf(Answer.Registered.class);
         }
     }
@@ -163,11 +175,11 @@ class LimitsTest {
 
     private static Command missing(Ticket ticket) {
         String name = "x".repeat(CommandLimits.NAME_BYTES_MAX);
-        return new Command.NextByName(ticket, name, name, 1, false);
+        return new NextByNameCommand(ticket, name, name, 1, false);
     }
 
     private long registration(long user, int client) {
-        Answer answer = one(state, new Command.RegisterClient(user, new UUID(user, client)));
+        Answer answer = one(state, new RegisterClientCommand(user, new UUID(user, client)));
         return ((Answer.Registered) answer).registration();
     }
 
@@ -221,13 +233,13 @@ class LimitsTest {
                 .isEqualTo("too many grants in group 1: the limit is 4194304");
         one(
                 state,
-                new Command.DropSequence(
+                new DropSequenceCommand(
                         new Ticket(Requests.CLIENT, call + 2, 1), "public", "s0", false));
         assertThat(one(state, grantAll(call + 3, last, List.of(0L)))).isEqualTo(Answers.DONE);
     }
 
     private static Command grantAll(long call, String name, List<Long> users) {
-        return new Command.GrantOnSequence(
+        return new GrantOnSequenceCommand(
                 new Ticket(Requests.CLIENT, call, call), "public", name, false, 1, users);
     }
 
@@ -270,26 +282,26 @@ class LimitsTest {
         one(catalog, register(1));
         List<String> names =
                 IntStream.range(0, CommandLimits.TASK_NAMES_MAX).mapToObj(i -> "a" + i).toList();
-        one(catalog, new Command.BeginTask(call(1), new Task.DropSchemas(names, true, true)));
+        one(catalog, new BeginTaskCommand(call(1), new Task.DropSchemas(names, true, true)));
 
         List<NoticeText> notices = notices(catalog.taskOutcome(1));
         assertThat(notices).hasSize(9);
         assertThat(notices.get(7).message()).isEqualTo("schema \"a7\" does not exist, skipping");
         assertThat(notices.get(8)).isEqualTo(new NoticeText("00000", "and 992 others"));
-        assertThat(notices(one(catalog, new Command.DropUser(call(2), names, true)))).hasSize(9);
+        assertThat(notices(one(catalog, new DropUserCommand(call(2), names, true)))).hasSize(9);
     }
 
     @Test
     void warnsAFewTimesOfWhatIsNamedAgainAndAgain() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));
-        one(catalog, new Command.CreateUser(call(1), "root", true, null));
-        one(catalog, new Command.CreateUser(call(2), "anna", false, null));
+        one(catalog, new CreateUserCommand(call(1), "root", true, null));
+        one(catalog, new CreateUserCommand(call(2), "anna", false, null));
         GrantChange create = new GrantChange(false, Privileges.CREATE, List.of(2L));
-        one(catalog, new Command.GrantOnSchemas(call(3), List.of("public"), create));
+        one(catalog, new GrantOnSchemasCommand(call(3), List.of("public"), create));
         List<String> names = Collections.nCopies(CommandLimits.TASK_NAMES_MAX, "public");
 
-        Command again = new Command.GrantOnSchemas(call(4), names, create);
+        Command again = new GrantOnSchemasCommand(call(4), names, create);
         assertThat(notices(one(catalog, Requests.as(2, again)))).hasSize(9);
     }
 
@@ -306,7 +318,7 @@ class LimitsTest {
         Task nothing = new Task.DropSchemas(List.of("none"), true, true);
         for (int i = 1; i <= StateLimits.TASK_OUTCOMES_MAX + 1; i++) {
             Answer answer =
-                    one(catalog, new Command.BeginTask(new Ticket(Requests.CLIENT, i, i), nothing));
+                    one(catalog, new BeginTaskCommand(new Ticket(Requests.CLIENT, i, i), nothing));
             assertThat(answer).as("task %s", i).isEqualTo(new Answer.Started(i));
         }
         assertThat(catalog.catalog().tasks().outcomes()).hasSize(1);
@@ -317,12 +329,12 @@ class LimitsTest {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));
         Task drop = new Task.DropSequences(List.of(new Target("public", "s")), true);
-        one(catalog, new Command.BeginTask(new Ticket(Requests.CLIENT, 1, 1), drop));
-        one(catalog, new Command.BeginTask(new Ticket(Requests.CLIENT, 2, 2), drop));
+        one(catalog, new BeginTaskCommand(new Ticket(Requests.CLIENT, 1, 1), drop));
+        one(catalog, new BeginTaskCommand(new Ticket(Requests.CLIENT, 2, 2), drop));
         GroupState restored = GroupState.restore(catalog.snapshot());
         for (int task = 1; task <= 2; task++) {
-            one(restored, new Command.DecideTask(task, List.of(new Finding(0, List.of()))));
-            one(restored, new Command.CompleteTask(task));
+            one(restored, new DecideTaskCommand(task, List.of(new Finding(0, List.of()))));
+            one(restored, new CompleteTaskCommand(task));
         }
         assertThat(restored.catalog().tasks().outcomes()).containsOnlyKeys(2L);
     }
@@ -339,17 +351,17 @@ class LimitsTest {
         Task large = new Task.DropSequences(names, true);
         int started = 0;
         while (started <= StateLimits.OPEN_TASKS_MAX
-                && one(catalog, new Command.BeginTask(call(started + 1), large))
+                && one(catalog, new BeginTaskCommand(call(started + 1), large))
                         instanceof Answer.Started) {
             started++;
         }
         assertThat(started).isBetween(100, 400);
         GroupState restored = GroupState.restore(catalog.snapshot());
-        assertThat(one(restored, new Command.BeginTask(call(started + 1), large)))
+        assertThat(one(restored, new BeginTaskCommand(call(started + 1), large)))
                 .isEqualTo(Answers.BUSY);
-        one(restored, new Command.DecideTask(1, List.of(new Finding(0, List.of()))));
-        one(restored, new Command.CompleteTask(1));
-        assertThat(one(restored, new Command.BeginTask(call(started + 1), large)))
+        one(restored, new DecideTaskCommand(1, List.of(new Finding(0, List.of()))));
+        one(restored, new CompleteTaskCommand(1));
+        assertThat(one(restored, new BeginTaskCommand(call(started + 1), large)))
                 .isEqualTo(new Answer.Started(started + 1L));
     }
 
@@ -364,21 +376,21 @@ class LimitsTest {
     }
 
     private static Command numberFor(String key, boolean known) {
-        return new Command.NumberFor(0, false, "public", "orders", key, known);
+        return new NumberForCommand(0, false, "public", "orders", key, known);
     }
 
     private static Command schema(int number) {
-        return new Command.CreateSchema(
+        return new CreateSchemaCommand(
                 new Ticket(Requests.CLIENT, number, number), "s" + number, false);
     }
 
     private static Command user(int number) {
         Ticket settling = new Ticket(Requests.CLIENT, number, number);
-        return new Command.CreateUser(settling, "u" + number, false, "v".repeat(512));
+        return new CreateUserCommand(settling, "u" + number, false, "v".repeat(512));
     }
 
     private static Command grant(long call, List<Long> users) {
-        return new Command.GrantOnSequence(call(call), "public", "orders", false, 1, users);
+        return new GrantOnSequenceCommand(call(call), "public", "orders", false, 1, users);
     }
 
     private void fillWindow() {

@@ -9,10 +9,18 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.ExpectHostCommand;
+import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.state.view.KnownNode;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -31,18 +39,18 @@ class MembersTest {
 
     @BeforeEach
     void aClusterOfTwo() {
-        one(catalog, new Command.RecordNode(node("n1", 1)));
-        one(catalog, new Command.RecordNode(node("n2", 2)));
+        one(catalog, new RecordNodeCommand(node("n1", 1)));
+        one(catalog, new RecordNodeCommand(node("n2", 2)));
         one(catalog, register(1));
     }
 
     @Test
     void knowsWhoJoinedAndWhere() {
-        assertThat(one(catalog, new Command.AdmitNode(node("n3", 3), "east")))
+        assertThat(one(catalog, new AdmitNodeCommand(node("n3", 3), "east")))
                 .isEqualTo(Answers.DONE);
-        assertThat(one(catalog, new Command.AdmitNode(node("n2", 2), "west")))
+        assertThat(one(catalog, new AdmitNodeCommand(node("n2", 2), "west")))
                 .isEqualTo(Answers.DONE);
-        one(catalog, new Command.RecordNode(node("n3", 3)));
+        one(catalog, new RecordNodeCommand(node("n3", 3)));
 
         assertThat(catalog.knownNodes())
                 .containsExactly(
@@ -54,7 +62,7 @@ class MembersTest {
 
     @Test
     void refusesASecondDirectoryUnderAnIdAndSaysTheWayOut() {
-        Answer refused = one(catalog, new Command.AdmitNode(node("n2", 9), ""));
+        Answer refused = one(catalog, new AdmitNodeCommand(node("n2", 9), ""));
 
         assertThat(messageOf(refused))
                 .isEqualTo("node \"n2\" is still a member of the cluster with another data folder");
@@ -71,7 +79,7 @@ class MembersTest {
         assertThat(remove("n2")).isEqualTo(Answers.unchanged("node \"n2\" is leaving already"));
         assertThat(messageOf(remove("n1")))
                 .isEqualTo("node \"n1\" can not be removed while node \"n2\" is leaving");
-        one(catalog, new Command.ForgetNode("n2", uuid(2)));
+        one(catalog, new ForgetNodeCommand("n2", uuid(2)));
 
         assertThat(remove("n2")).isEqualTo(Answers.unchanged("node \"n2\" was removed before"));
         assertThat(messageOf(remove("n1"))).isEqualTo("node \"n1\" is the only one of the cluster");
@@ -82,22 +90,22 @@ class MembersTest {
 
     @Test
     void neverTakesARemovedDirectoryBack() {
-        one(catalog, new Command.ForgetNode("n2", uuid(2)));
+        one(catalog, new ForgetNodeCommand("n2", uuid(2)));
 
         assertThat(catalog.removed(uuid(2))).isTrue();
         assertThat(catalog.removed(uuid(1))).isFalse();
         for (Command back :
                 List.of(
-                        new Command.AdmitNode(node("n2", 2), ""),
-                        new Command.RecordNode(node("n2", 2)),
-                        new Command.RecordNode(node("n5", 2)),
+                        new AdmitNodeCommand(node("n2", 2), ""),
+                        new RecordNodeCommand(node("n2", 2)),
+                        new RecordNodeCommand(node("n5", 2)),
                         start("n2", 2, 99))) {
             assertThat(messageOf(one(catalog, back))).contains("was removed from the cluster");
         }
         assertThat(GroupState.restore(catalog.snapshot()).removed(uuid(2))).isTrue();
 
-        assertThat(one(catalog, new Command.AdmitNode(node("n2", 3), ""))).isEqualTo(Answers.DONE);
-        one(catalog, new Command.ForgetNode("n2", uuid(2)));
+        assertThat(one(catalog, new AdmitNodeCommand(node("n2", 3), ""))).isEqualTo(Answers.DONE);
+        one(catalog, new ForgetNodeCommand("n2", uuid(2)));
         assertThat(catalog.nodes()).contains(node("n2", 3));
     }
 
@@ -106,8 +114,8 @@ class MembersTest {
         List<Command> commands = new ArrayList<>();
         int limit = StateLimits.REMOVED_NODES_MAX;
         for (int i = 0; i <= limit; i++) {
-            commands.add(new Command.AdmitNode(node("n3", 100 + i), ""));
-            commands.add(new Command.ForgetNode("n3", uuid(100 + i)));
+            commands.add(new AdmitNodeCommand(node("n3", 100 + i), ""));
+            commands.add(new ForgetNodeCommand("n3", uuid(100 + i)));
         }
         catalog.apply(new Batch(0, commands));
 
@@ -159,10 +167,10 @@ class MembersTest {
         assertThat(GroupState.restore(catalog.snapshot()).expectedHosts())
                 .isEqualTo(catalog.expectedHosts());
 
-        one(catalog, new Command.AdmitNode(at("n4", 4, "db4.Example:7651"), ""));
-        one(catalog, new Command.AdmitNode(at("n5", 5, "[2001:db8::5]:7651"), ""));
+        one(catalog, new AdmitNodeCommand(at("n4", 4, "db4.Example:7651"), ""));
+        one(catalog, new AdmitNodeCommand(at("n5", 5, "[2001:db8::5]:7651"), ""));
         assertThat(catalog.expectedHosts()).containsExactly("db6");
-        one(catalog, new Command.RecordNode(at("n1", 1, "db6:7651")));
+        one(catalog, new RecordNodeCommand(at("n1", 1, "db6:7651")));
         assertThat(catalog.expectedHosts()).isEmpty();
     }
 
@@ -180,18 +188,18 @@ class MembersTest {
 
     @Test
     void leavesTheClusterToSuperusers() {
-        one(catalog, new Command.CreateUser(call(++calls), "root", true, null));
-        one(catalog, new Command.CreateUser(call(++calls), "anna", false, null));
+        one(catalog, new CreateUserCommand(call(++calls), "root", true, null));
+        one(catalog, new CreateUserCommand(call(++calls), "anna", false, null));
 
-        assertThat(sqlStateOf(one(catalog, as(2, new Command.RemoveNode(call(++calls), "n2")))))
+        assertThat(sqlStateOf(one(catalog, as(2, new RemoveNodeCommand(call(++calls), "n2")))))
                 .isEqualTo("42501");
-        assertThat(sqlStateOf(one(catalog, as(2, new Command.SetReplicas(call(++calls), 5)))))
+        assertThat(sqlStateOf(one(catalog, as(2, new SetReplicasCommand(call(++calls), 5)))))
                 .isEqualTo("42501");
-        assertThat(sqlStateOf(one(catalog, as(2, new Command.ExpectHost(call(++calls), "h")))))
+        assertThat(sqlStateOf(one(catalog, as(2, new ExpectHostCommand(call(++calls), "h")))))
                 .isEqualTo("42501");
         assertThat(leaving()).isEmpty();
         assertThat(catalog.expectedHosts()).isEmpty();
-        assertThat(one(catalog, as(1, new Command.RemoveNode(call(++calls), "n2"))))
+        assertThat(one(catalog, as(1, new RemoveNodeCommand(call(++calls), "n2"))))
                 .isEqualTo(Answers.DONE);
         assertThat(leaving()).containsExactly("n2");
     }
@@ -204,16 +212,16 @@ class MembersTest {
     }
 
     private Answer remove(String id) {
-        return one(catalog, new Command.RemoveNode(call(++calls), id));
+        return one(catalog, new RemoveNodeCommand(call(++calls), id));
     }
 
     private void expect(String host) {
-        assertThat(one(catalog, new Command.ExpectHost(call(++calls), host)))
+        assertThat(one(catalog, new ExpectHostCommand(call(++calls), host)))
                 .isEqualTo(Answers.DONE);
     }
 
     private Answer setReplicas(int replicas) {
-        return one(catalog, new Command.SetReplicas(call(++calls), replicas));
+        return one(catalog, new SetReplicasCommand(call(++calls), replicas));
     }
 
     private List<String> leaving() {
@@ -224,7 +232,7 @@ class MembersTest {
     }
 
     private static Command start(String id, long incarnation, long starts) {
-        return new Command.StartNode(id, uuid(incarnation), starts, UUID.randomUUID());
+        return new StartNodeCommand(id, uuid(incarnation), starts, UUID.randomUUID());
     }
 
     private static NodeRecord node(String id, long incarnation) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
 
@@ -81,7 +82,7 @@ class NearEndsTest {
     }
 
     private Command set(long value) {
-        return new Command.SetValue(ticket(), "public", "s", value, true);
+        return new SetValueCommand(ticket(), "public", "s", value, true);
     }
 
     private Ticket ticket() {

@@ -1,6 +1,6 @@
 package io.nextval.server.state;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
@@ -37,7 +37,7 @@ final class PostgresAlter {
         called = isCalled;
     }
 
-    void run(Command.AlterSequence command) {
+    void run(AlterSequenceCommand command) {
         SequenceOptions o = command.options();
         boolean resetMax = false;
         boolean resetMin = false;

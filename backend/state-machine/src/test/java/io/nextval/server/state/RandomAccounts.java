@@ -2,10 +2,12 @@ package io.nextval.server.state;
 
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.Advance;
+import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.RestoreAccounts;
-import io.nextval.server.command.SetQuota;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.RestoreAccountsCommand;
+import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
@@ -35,7 +37,7 @@ final class RandomAccounts {
     static Command.Ticketed told(
             Ticket ticket, String schema, String name, SplittableRandom random) {
         if (random.nextInt(5) == 0) {
-            return new Command.ForgetNumbers(ticket, schema, name, random.nextInt(-3, 30));
+            return new ForgetNumbersCommand(ticket, schema, name, random.nextInt(-3, 30));
         }
         List<Long> numbers = new ArrayList<>();
         long first = random.nextInt(-3, 30);
@@ -43,7 +45,7 @@ final class RandomAccounts {
             numbers.add(first + (long) numbers.size() * random.nextInt(1, 3));
         }
         String reason = random.nextInt(3) == 0 ? "reason " + random.nextInt(2) : null;
-        return new Command.EndNumbers(ticket, schema, name, numbers, reason);
+        return new EndNumbersCommand(ticket, schema, name, numbers, reason);
     }
 
     /** Commands that skip numbers, restore accounts or set quotas. */
@@ -51,15 +53,15 @@ final class RandomAccounts {
             Ticket ticket, String schema, String name, SplittableRandom random) {
         return switch (random.nextInt(5)) {
             case 0 ->
-                    new SetQuota(
+                    new SetQuotaCommand(
                             ticket,
                             schema,
                             name,
                             random.nextLong(-1, 9),
                             random.nextBoolean() ? null : (Long) random.nextLong(-1, 30));
-            case 1, 2 -> new Advance(ticket, schema, name, random.nextInt(-40, 40), "moved");
+            case 1, 2 -> new AdvanceCommand(ticket, schema, name, random.nextInt(-40, 40), "moved");
             default ->
-                    new RestoreAccounts(
+                    new RestoreAccountsCommand(
                             ticket,
                             schema,
                             name,

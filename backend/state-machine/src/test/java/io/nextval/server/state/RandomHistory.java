@@ -1,14 +1,42 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.AlterUserCommand;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.DropUserCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.GrantOnSchemaCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.RegisterClientCommand;
+import io.nextval.server.command.RememberDropsCommand;
+import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.SchemaRef;
-import io.nextval.server.command.SetBudget;
+import io.nextval.server.command.SetBudgetCommand;
+import io.nextval.server.command.SetSequenceOwnerCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
@@ -79,7 +107,7 @@ final class RandomHistory {
         for (int i = 0; i < answers.size(); i++) {
             Command command = batch.commands().get(i);
             if (answers.get(i) instanceof Answer.Registered registered) {
-                UUID clientId = ((Command.RegisterClient) command).clientId();
+                UUID clientId = ((RegisterClientCommand) command).clientId();
                 int client = (int) clientId.getLeastSignificantBits();
                 if (registrations[client] != registered.registration()) {
                     registrations[client] = registered.registration();
@@ -101,16 +129,16 @@ final class RandomHistory {
         if (random.nextInt(10) == 0) {
             return numberFor();
         } else if (budgeted && random.nextInt(30) == 0) {
-            return new SetBudget(
+            return new SetBudgetCommand(
                     1,
                     random.nextInt(12_000),
                     4_000 + random.nextInt(40_000),
                     random.nextInt(24_000));
         } else if (kind < 6) {
             UUID clientId = new UUID(0, random.nextInt(CLIENTS));
-            return new Command.RegisterClient(random.nextInt(2), clientId);
+            return new RegisterClientCommand(random.nextInt(2), clientId);
         } else if (kind < 9) {
-            return new Command.AdoptSlots(0, random.nextInt(3000, 4096));
+            return new AdoptSlotsCommand(0, random.nextInt(3000, 4096));
         } else if (kind < 12) {
             return catalogCommand();
         } else if (kind < 16) {
@@ -120,7 +148,7 @@ final class RandomHistory {
         }
         Command.Ticketed command = ofDatabase(ticketed(ticket(), kind));
         if (random.nextInt(4) == 0) {
-            command = new Command.As(user(), random.nextInt(3) == 0, command);
+            command = new AsUserCommand(user(), random.nextInt(3) == 0, command);
         }
         sent.add(command);
         return command;
@@ -128,7 +156,7 @@ final class RandomHistory {
 
     /** Some keys are asked for again and again. */
     private Command numberFor() {
-        return new Command.NumberFor(
+        return new NumberForCommand(
                 user() - 1,
                 random.nextBoolean(),
                 random.nextInt(4) == 0 ? "app" : "public",
@@ -141,15 +169,15 @@ final class RandomHistory {
     private Command.Ticketed ofDatabase(Command.Ticketed command) {
         String database = "db" + random.nextInt(3);
         boolean can =
-                command instanceof Command.CreateSequence
-                        || command instanceof Command.DropSequence
-                        || command instanceof Command.AlterSequence
-                        || command instanceof Command.SetValue;
+                command instanceof CreateSequenceCommand
+                        || command instanceof DropSequenceCommand
+                        || command instanceof AlterSequenceCommand
+                        || command instanceof SetValueCommand;
         if (can && random.nextInt(4) == 0) {
-            return new Command.ForDatabase(database, command);
+            return new ForDatabaseCommand(database, command);
         }
-        return command instanceof Command.NextByName next && random.nextInt(8) == 0
-                ? new Command.UseSequence(next.ticket(), next.schema(), next.name(), database)
+        return command instanceof NextByNameCommand next && random.nextInt(8) == 0
+                ? new UseSequenceCommand(next.ticket(), next.schema(), next.name(), database)
                 : command;
     }
 
@@ -163,12 +191,12 @@ final class RandomHistory {
         } else if (random.nextInt(8) == 0) {
             return RandomAccounts.told(ticket, schema, name, random);
         } else if (kind < 50) {
-            return new Command.CreateSequence(
+            return new CreateSequenceCommand(
                     ticket, schema, name, definition(), random.nextBoolean(), schemaId(schema));
         } else if (kind < 56) {
-            return new Command.DropSequence(ticket, schema, name, random.nextBoolean());
+            return new DropSequenceCommand(ticket, schema, name, random.nextBoolean());
         } else if (kind < 64) {
-            return new Command.AlterSequence(
+            return new AlterSequenceCommand(
                     ticket,
                     schema,
                     name,
@@ -177,15 +205,15 @@ final class RandomHistory {
                     random.nextBoolean(),
                     null);
         } else if (kind < 67) {
-            return new Command.SetValue(
+            return new SetValueCommand(
                     ticket, schema, name, random.nextInt(-2, 25), random.nextBoolean());
         } else if (kind < 70) {
             String comment = random.nextInt(3) == 0 ? null : "ü".repeat(random.nextInt(3));
-            return new Command.CommentSequence(ticket, schema, name, comment);
+            return new CommentSequenceCommand(ticket, schema, name, comment);
         } else if (kind < 74) {
             return random.nextInt(3) == 0
-                    ? new Command.SetSequenceOwner(ticket, schema, name, user())
-                    : new Command.GrantOnSequence(
+                    ? new SetSequenceOwnerCommand(ticket, schema, name, user())
+                    : new GrantOnSequenceCommand(
                             ticket,
                             schema,
                             name,
@@ -193,12 +221,12 @@ final class RandomHistory {
                             random.nextInt(1, 8),
                             users());
         } else if (kind < 79) {
-            return new Command.Reserve(ticket, schema, name, count(), random.nextInt(1, 60_001));
+            return new ReserveCommand(ticket, schema, name, count(), random.nextInt(1, 60_001));
         } else if (kind < 85) {
-            return new Command.NextByName(ticket, schema, name, count(), random.nextBoolean());
+            return new NextByNameCommand(ticket, schema, name, count(), random.nextBoolean());
         }
         long id = ids.get(random.nextInt(ids.size()));
-        return new Command.Next(ticket, id, count(), random.nextBoolean());
+        return new NextCommand(ticket, id, count(), random.nextBoolean());
     }
 
     /** Mostly the incarnation that there is, sometimes one that may be gone. */
@@ -210,16 +238,16 @@ final class RandomHistory {
         List<String> schemas = List.of("app", NAMES[random.nextInt(NAMES.length)]);
         return switch (random.nextInt(7)) {
             case 6 -> RandomMembers.asked(ticket, random);
-            case 3 -> new Command.BeginTask(ticket, new Task.GrantOnSequences(targets(), change()));
-            case 4 -> new Command.BeginTask(ticket, new Task.GrantInSchemas(schemas, change()));
-            case 0, 1 -> new Command.CreateSchema(ticket, schemas.get(1), random.nextBoolean());
+            case 3 -> new BeginTaskCommand(ticket, new Task.GrantOnSequences(targets(), change()));
+            case 4 -> new BeginTaskCommand(ticket, new Task.GrantInSchemas(schemas, change()));
+            case 0, 1 -> new CreateSchemaCommand(ticket, schemas.get(1), random.nextBoolean());
             case 2 ->
-                    new Command.BeginTask(
+                    new BeginTaskCommand(
                             ticket,
                             new Task.DropSchemas(
                                     schemas, random.nextInt(3) > 0, random.nextBoolean()));
             default ->
-                    new Command.BeginTask(
+                    new BeginTaskCommand(
                             ticket, new Task.DropSequences(targets(), random.nextBoolean()));
         };
     }
@@ -228,17 +256,17 @@ final class RandomHistory {
         String name = NAMES[random.nextInt(NAMES.length)];
         String verifier = random.nextBoolean() ? "v" + random.nextInt(9) : null;
         return switch (random.nextInt(6)) {
-            case 0, 1 -> new Command.CreateUser(ticket, name, random.nextInt(3) == 0, verifier);
+            case 0, 1 -> new CreateUserCommand(ticket, name, random.nextInt(3) == 0, verifier);
             case 2 ->
-                    new Command.AlterUser(
+                    new AlterUserCommand(
                             ticket,
                             name,
                             random.nextBoolean() ? null : random.nextBoolean(),
                             verifier != null || random.nextBoolean(),
                             verifier);
-            case 3 -> new Command.DropUser(ticket, List.of(name, "a"), random.nextBoolean());
+            case 3 -> new DropUserCommand(ticket, List.of(name, "a"), random.nextBoolean());
             default ->
-                    new Command.GrantOnSchema(
+                    new GrantOnSchemaCommand(
                             ticket,
                             random.nextBoolean() ? "public" : "app",
                             random.nextInt(3) == 0,
@@ -265,22 +293,22 @@ final class RandomHistory {
         int kind = random.nextInt(5);
         if (catalog) {
             return kind < 3
-                    ? new Command.DecideTask(task, List.of(finding()))
-                    : new Command.CompleteTask(task);
+                    ? new DecideTaskCommand(task, List.of(finding()))
+                    : new CompleteTaskCommand(task);
         } else if (kind < 2) {
             lastTask += random.nextInt(2);
             if (random.nextBoolean()) {
                 return random.nextBoolean()
-                        ? new Command.PrepareTask(
+                        ? new PrepareTaskCommand(
                                 lastTask, targets(), List.of(), random.nextInt(3), change())
-                        : new Command.PrepareTask(
+                        : new PrepareTaskCommand(
                                 lastTask, List.of(), List.of(app()), random.nextInt(3), change());
             }
             return random.nextBoolean()
-                    ? new Command.PrepareTask(lastTask, targets(), List.of(), random.nextInt(3))
-                    : new Command.PrepareTask(lastTask, List.of(), List.of(app()), 0);
+                    ? new PrepareTaskCommand(lastTask, targets(), List.of(), random.nextInt(3))
+                    : new PrepareTaskCommand(lastTask, List.of(), List.of(app()), 0);
         }
-        return new Command.FinishTask(task, random.nextBoolean());
+        return new FinishTaskCommand(task, random.nextBoolean());
     }
 
     private Finding finding() {
@@ -307,11 +335,11 @@ final class RandomHistory {
 
     private Command catalogCommand() {
         if (!catalog && random.nextBoolean()) {
-            return new Command.RememberDrops();
+            return new RememberDropsCommand();
         } else if (!catalog || random.nextBoolean()) {
             int group = random.nextInt(4);
             SlotRun low = new SlotRun(0, random.nextInt(4000), group);
-            return new Command.AssignSlots(List.of(new SlotRun(4001, 4095, 2), low));
+            return new AssignSlotsCommand(List.of(new SlotRun(4001, 4095, 2), low));
         }
         return RandomMembers.told(random);
     }

@@ -1,8 +1,15 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.ExpectHostCommand;
+import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.StartNodeCommand;
 import io.nextval.wire.Ticket;
 
 import java.util.SplittableRandom;
@@ -20,11 +27,11 @@ final class RandomMembers {
                 new NodeRecord(
                         id, incarnation, "h" + random.nextInt(9) + ":7651", "h", 7650, "h:7652");
         return switch (random.nextInt(6)) {
-            case 0, 1 -> new Command.RecordNode(node);
-            case 2 -> new Command.AdmitNode(node, random.nextBoolean() ? "" : "east");
-            case 3 -> new Command.ForgetNode(id, incarnation);
+            case 0, 1 -> new RecordNodeCommand(node);
+            case 2 -> new AdmitNodeCommand(node, random.nextBoolean() ? "" : "east");
+            case 3 -> new ForgetNodeCommand(id, incarnation);
             default ->
-                    new Command.StartNode(
+                    new StartNodeCommand(
                             id, incarnation, random.nextInt(9), new UUID(0, random.nextInt(2)));
         };
     }
@@ -33,13 +40,13 @@ final class RandomMembers {
     static Command.Ticketed asked(Ticket ticket, SplittableRandom random) {
         return switch (random.nextInt(3)) {
             case 0 ->
-                    new Command.SetReplicas(
+                    new SetReplicasCommand(
                             ticket,
                             random.nextInt(7) == 0
                                     ? Replicas.EXPLICIT_THREE
                                     : random.nextInt(2, 8));
-            case 1 -> new Command.ExpectHost(ticket, "H" + random.nextInt(9));
-            default -> new Command.RemoveNode(ticket, id(random));
+            case 1 -> new ExpectHostCommand(ticket, "H" + random.nextInt(9));
+            default -> new RemoveNodeCommand(ticket, id(random));
         };
     }
 

@@ -10,7 +10,11 @@ import static io.nextval.server.state.Requests.reserve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RememberDropsCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
@@ -60,11 +64,11 @@ class RecentDrawsTest {
     void forgetsWithoutDrawsAsLogTimeGoesOn() {
         begin(plain());
         draw(0, 600);
-        one(state, HOUR + HOUR / 4, new Command.Barrier(1, 1));
+        one(state, HOUR + HOUR / 4, new BarrierCommand(1, 1));
         assertDrawn(450, 600);
-        one(state, 2 * HOUR, new Command.Barrier(1, 2));
+        one(state, 2 * HOUR, new BarrierCommand(1, 2));
         assertDrawn(0, 600);
-        one(state, 2 * DAY, new Command.Barrier(1, 3));
+        one(state, 2 * DAY, new BarrierCommand(1, 3));
         assertDrawn(0, 0);
     }
 
@@ -72,7 +76,7 @@ class RecentDrawsTest {
     void countsNoJumps() {
         begin(plain());
         draw(0, 5);
-        one(state, new Command.SetValue(ticket(), "public", "s", 1_000_000, true));
+        one(state, new SetValueCommand(ticket(), "public", "s", 1_000_000, true));
         one(state, restart(7));
         draw(1, 5);
         assertDrawn(10, 10);
@@ -146,7 +150,7 @@ class RecentDrawsTest {
     }
 
     private void begin(SequenceDefinition definition) {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         one(state, createSequence(ticket(), "s", definition));
     }
 
@@ -165,7 +169,7 @@ class RecentDrawsTest {
     }
 
     private Command restart(long with) {
-        return new Command.AlterSequence(
+        return new AlterSequenceCommand(
                 ticket(), "public", "s", false, SequenceOptions.NONE, true, with);
     }
 

@@ -11,7 +11,9 @@ import static io.nextval.server.state.Requests.readyGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -56,7 +58,7 @@ class SetValueTest {
     void theSameHoldsForAUserWhoMaySetIt() {
         one(
                 state,
-                new Command.GrantOnSequence(
+                new GrantOnSequenceCommand(
                         call(2), "public", "orders", false, Privileges.UPDATE, List.of(USER)));
         Command set = as(USER, setValue(call(3), 100));
         Answer answer = one(state, set);
@@ -70,6 +72,6 @@ class SetValueTest {
     }
 
     private static Command setValue(Ticket ticket, long value) {
-        return new Command.SetValue(ticket, "public", "orders", value, true);
+        return new SetValueCommand(ticket, "public", "orders", value, true);
     }
 }

@@ -10,6 +10,9 @@ import static io.nextval.server.state.Requests.readyGroup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.ForDatabaseCommand;
+import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.wire.Ticket;
 
 import org.junit.jupiter.api.Test;
@@ -24,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** For which databases sequences are drawn from, how long that counts, and what it keeps off. */
-/** A sequence that applications of several databases draw from, see {@link Command.ForDatabase}. */
+/** A sequence that applications of several databases draw from, see {@link ForDatabaseCommand}. */
 @Timeout(60)
 class SharedSequenceTest {
     /** Where the next number would be, after one was drawn: 10 by 5, or 90 by −5. */
@@ -43,10 +46,10 @@ class SharedSequenceTest {
                         increment > 0
                                 ? bounded(10, 5, 1, 100, true)
                                 : bounded(90, -5, 1, 100, true)));
-        one(state, new Command.UseSequence(call(2), "public", "s", "b"));
+        one(state, new UseSequenceCommand(call(2), "public", "s", "b"));
         one(state, next(call(3), "s", 1));
-        Command.Ticketed set = new Command.SetValue(call(4), "public", "s", value, called);
-        assertThat(one(state, new Command.ForDatabase("a", set)).toString())
+        Command.Ticketed set = new SetValueCommand(call(4), "public", "s", value, called);
+        assertThat(one(state, new ForDatabaseCommand("a", set)).toString())
                 .matches(outcome.equals("kept") ? ".*01NV1.*set back.*" : "Done\\[notices=\\[]]");
     }
 
@@ -54,10 +57,10 @@ class SharedSequenceTest {
     void theEndOfSixtyFourBitsIsNoWayBack() {
         GroupState state = readyGroup();
         one(state, createSequence(call(1), "s", Requests.plain()));
-        one(state, new Command.UseSequence(call(2), "public", "s", "b"));
-        one(state, new Command.SetValue(call(3), "public", "s", Long.MAX_VALUE, true));
-        Command.Ticketed last = new Command.SetValue(call(4), "public", "s", Long.MAX_VALUE, false);
-        assertThat(one(state, new Command.ForDatabase("a", last)).toString()).contains("01NV1");
+        one(state, new UseSequenceCommand(call(2), "public", "s", "b"));
+        one(state, new SetValueCommand(call(3), "public", "s", Long.MAX_VALUE, true));
+        Command.Ticketed last = new SetValueCommand(call(4), "public", "s", Long.MAX_VALUE, false);
+        assertThat(one(state, new ForDatabaseCommand("a", last)).toString()).contains("01NV1");
     }
 
     @Test
@@ -66,7 +69,7 @@ class SharedSequenceTest {
         assertThat(state.knowsDatabases()).isFalse();
         Answer registered = one(state, Requests.register(7));
         Ticket ticket = new Ticket(((Answer.Registered) registered).registration(), 1, 1);
-        Command use = new Command.UseSequence(ticket, "public", "a", "db");
+        Command use = new UseSequenceCommand(ticket, "public", "a", "db");
         assertThat(one(state, use)).isEqualTo(Answers.DONE);
         byte[] snapshot = state.snapshot();
         assertThat(snapshot[4]).isEqualTo((byte) 6);

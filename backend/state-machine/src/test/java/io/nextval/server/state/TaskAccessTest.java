@@ -2,7 +2,12 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.access.AccessRefusals;
@@ -68,19 +73,19 @@ class TaskAccessTest {
     @Test
     void dropsASchemaOfItsOwnerWithTheSequencesOfOthers() {
         users();
-        world.catalog(new Command.AlterUser(world.ticket(), "owner", true, false, null));
-        assertThat(world.catalog(as(OWNER, new Command.CreateSchema(world.ticket(), "app", false))))
+        world.catalog(new AlterUserCommand(world.ticket(), "owner", true, false, null));
+        assertThat(world.catalog(as(OWNER, new CreateSchemaCommand(world.ticket(), "app", false))))
                 .isEqualTo(Answers.DONE);
         world.group(
                 TaskWorld.groupOf("app", "x"),
                 as(
                         OTHER,
-                        new Command.CreateSequence(
+                        new CreateSequenceCommand(
                                 world.ticket(), "app", "x", Requests.plain(), false, 1)));
         long refused = world.start(OTHER, new Task.DropSchemas(List.of("app"), false, true));
         assertThat(outcome(refused)).isEqualTo(AccessRefusals.mustOwn("schema app"));
 
-        world.catalog(new Command.AlterUser(world.ticket(), "owner", false, false, null));
+        world.catalog(new AlterUserCommand(world.ticket(), "owner", false, false, null));
         long task = world.start(OWNER, new Task.DropSchemas(List.of("app"), false, true));
         finish();
         assertThat(outcome(task)).isInstanceOf(Answer.Done.class);
@@ -120,12 +125,11 @@ class TaskAccessTest {
         world.passes(100_000);
         world.group(
                 TaskWorld.groupOf("app", "x"),
-                new Command.CreateSequence(
-                        world.ticket(), "app", "x", Requests.cached(), false, 1));
+                new CreateSequenceCommand(world.ticket(), "app", "x", Requests.cached(), false, 1));
         Answer block =
                 world.group(
                         TaskWorld.groupOf("app", "x"),
-                        new Command.Reserve(world.ticket(), "app", "x", 10, 10_000));
+                        new ReserveCommand(world.ticket(), "app", "x", 10, 10_000));
         assertThat(block).isInstanceOf(Answer.Reserved.class);
         long task = world.start(new Task.DropSchemas(List.of("app"), false, true));
         finish();
@@ -164,9 +168,8 @@ class TaskAccessTest {
         int group = TaskWorld.groupOf("app", "x");
         world.group(
                 group,
-                new Command.CreateSequence(
-                        world.ticket(), "app", "x", Requests.cached(), false, 1));
-        world.group(group, new Command.Reserve(world.ticket(), "app", "x", 10, 10_000));
+                new CreateSequenceCommand(world.ticket(), "app", "x", Requests.cached(), false, 1));
+        world.group(group, new ReserveCommand(world.ticket(), "app", "x", 10, 10_000));
         world.start(new Task.DropSchemas(List.of("app"), false, true));
         finish();
         world = world.copy();
@@ -204,9 +207,9 @@ class TaskAccessTest {
     }
 
     private void users() {
-        world.catalog(new Command.CreateUser(world.ticket(), "owner", false, null));
-        world.catalog(new Command.CreateUser(world.ticket(), "other", false, null));
-        world.catalog(new Command.CreateUser(world.ticket(), "root", true, null));
+        world.catalog(new CreateUserCommand(world.ticket(), "owner", false, null));
+        world.catalog(new CreateUserCommand(world.ticket(), "other", false, null));
+        world.catalog(new CreateUserCommand(world.ticket(), "root", true, null));
     }
 
     private void create(long user, String name) {
@@ -215,7 +218,7 @@ class TaskAccessTest {
                         TaskWorld.groupOf("public", name),
                         as(
                                 user,
-                                new Command.CreateSequence(
+                                new CreateSequenceCommand(
                                         world.ticket(),
                                         "public",
                                         name,
@@ -228,14 +231,14 @@ class TaskAccessTest {
     private void createCached(String name) {
         world.group(
                 TaskWorld.groupOf("public", name),
-                new Command.CreateSequence(
+                new CreateSequenceCommand(
                         world.ticket(), "public", name, Requests.cached(), false, 0));
     }
 
     private Answer reserve(String name, long validMillis) {
         return world.group(
                 TaskWorld.groupOf("public", name),
-                new Command.Reserve(world.ticket(), "public", name, 10, validMillis));
+                new ReserveCommand(world.ticket(), "public", name, 10, validMillis));
     }
 
     private Answer outcome(long task) {

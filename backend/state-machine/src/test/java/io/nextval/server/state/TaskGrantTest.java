@@ -2,9 +2,11 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.CreateUserCommand;
 import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -201,7 +203,7 @@ class TaskGrantTest {
     private void start() {
         world = TaskWorld.empty();
         for (String user : List.of("owner", "other", "third")) {
-            world.catalog(new Command.CreateUser(world.ticket(), user, false, null));
+            world.catalog(new CreateUserCommand(world.ticket(), user, false, null));
         }
         create(OWNER, "a");
         create(OWNER, "b");
@@ -244,7 +246,7 @@ class TaskGrantTest {
                 TaskWorld.groupOf("public", name),
                 Requests.as(
                         user,
-                        new Command.GrantOnSequence(
+                        new GrantOnSequenceCommand(
                                 world.ticket(), "public", name, false, USAGE, List.of(THIRD))));
     }
 
@@ -280,7 +282,7 @@ class TaskGrantTest {
                         TaskWorld.groupOf(schema, name),
                         Requests.as(
                                 user,
-                                new Command.NextByName(asked.ticket(), schema, name, 1, true)));
+                                new NextByNameCommand(asked.ticket(), schema, name, 1, true)));
         return answer instanceof Answer.Granted;
     }
 

@@ -1,7 +1,11 @@
 package io.nextval.server.state;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.state.view.TaskInfo;
 
 import org.jspecify.annotations.Nullable;
@@ -40,21 +44,21 @@ final class TaskRunner {
     private boolean step(TaskInfo begun) {
         while (nextGroup <= TaskWorld.GROUPS) {
             int group = nextGroup++;
-            Command.PrepareTask part = TaskWorld.part(begun, group);
+            PrepareTaskCommand part = TaskWorld.part(begun, group);
             if (part != null) {
                 return ask(begun, group, part);
             }
         }
         world.catalog(
                 begun.decided()
-                        ? new Command.CompleteTask(begun.id())
-                        : new Command.DecideTask(begun.id(), findings));
+                        ? new CompleteTaskCommand(begun.id())
+                        : new DecideTaskCommand(begun.id(), findings));
         return false;
     }
 
-    private boolean ask(TaskInfo begun, int group, Command.PrepareTask part) {
+    private boolean ask(TaskInfo begun, int group, PrepareTaskCommand part) {
         if (begun.decided()) {
-            Command finish = new Command.FinishTask(begun.id(), begun.commit());
+            Command finish = new FinishTaskCommand(begun.id(), begun.commit());
             return world.group(group, finish) instanceof Answer.Done;
         }
         byte[] sent = StepAnswers.encode(world.group(group, part));

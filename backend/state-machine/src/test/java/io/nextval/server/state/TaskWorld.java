@@ -2,8 +2,18 @@ package io.nextval.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.PrepareTaskCommand;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.view.SchemaInfo;
@@ -42,13 +52,13 @@ final class TaskWorld {
         TaskWorld world = new TaskWorld(GroupState.empty(0), new ArrayList<>(), 0, 0);
         int half = Slots.COUNT / GROUPS;
         world.catalog(
-                new Command.AssignSlots(
+                new AssignSlotsCommand(
                         List.of(new SlotRun(0, half - 1, 1), new SlotRun(half, 4095, 2))));
-        world.catalog(new Command.RegisterClient(0, new UUID(0, 1)));
+        world.catalog(new RegisterClientCommand(0, new UUID(0, 1)));
         for (int g = 1; g <= GROUPS; g++) {
             world.groups.add(GroupState.empty(g));
-            world.group(g, new Command.AdoptSlots((g - 1) * half, g * half - 1));
-            world.group(g, new Command.RegisterClient(0, new UUID(0, 1)));
+            world.group(g, new AdoptSlotsCommand((g - 1) * half, g * half - 1));
+            world.group(g, new RegisterClientCommand(0, new UUID(0, 1)));
         }
         return world;
     }
@@ -103,22 +113,20 @@ final class TaskWorld {
     Answer create(String schema, String name, long schemaId) {
         return group(
                 groupOf(schema, name),
-                new Command.CreateSequence(
+                new CreateSequenceCommand(
                         ticket(), schema, name, Requests.plain(), false, schemaId));
     }
 
     Answer next(String schema, String name) {
-        return group(
-                groupOf(schema, name), new Command.NextByName(ticket(), schema, name, 1, true));
+        return group(groupOf(schema, name), new NextByNameCommand(ticket(), schema, name, 1, true));
     }
 
     Answer drop(String schema, String name) {
-        return group(
-                groupOf(schema, name), new Command.DropSequence(ticket(), schema, name, false));
+        return group(groupOf(schema, name), new DropSequenceCommand(ticket(), schema, name, false));
     }
 
     Answer createSchema(String name) {
-        return catalog(new Command.CreateSchema(ticket(), name, false));
+        return catalog(new CreateSchemaCommand(ticket(), name, false));
     }
 
     boolean exists(String schema, String name) {
@@ -126,12 +134,12 @@ final class TaskWorld {
     }
 
     long start(Task task) {
-        return started(new Command.BeginTask(ticket(), task));
+        return started(new BeginTaskCommand(ticket(), task));
     }
 
     /** For a user who is no superuser. */
     long start(long user, Task task) {
-        return started(new Command.As(user, false, new Command.BeginTask(ticket(), task)));
+        return started(new AsUserCommand(user, false, new BeginTaskCommand(ticket(), task)));
     }
 
     private long started(Command command) {
@@ -149,7 +157,7 @@ final class TaskWorld {
     }
 
     /** What one group is asked to prepare for the current task; null if it takes no part. */
-    static Command.@Nullable PrepareTask part(TaskInfo task, int group) {
+    static @Nullable PrepareTaskCommand part(TaskInfo task, int group) {
         if (task.task().namedSchemas().isEmpty()) {
             List<Target> targets =
                     task.task().namedSequences().stream()
@@ -160,8 +168,8 @@ final class TaskWorld {
         return part(task, List.of());
     }
 
-    private static Command.PrepareTask part(TaskInfo task, List<Target> targets) {
-        return new Command.PrepareTask(
+    private static PrepareTaskCommand part(TaskInfo task, List<Target> targets) {
+        return new PrepareTaskCommand(
                 task.id(), targets, task.schemas(), task.userId(), task.task().grant());
     }
 }

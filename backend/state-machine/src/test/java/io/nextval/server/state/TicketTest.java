@@ -14,9 +14,12 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
 
@@ -40,20 +43,20 @@ class TicketTest {
     /** Every version must give these, or replicas would differ. */
     @Test
     void givesRegistrationsThatNobodyCanGuess() {
-        assertThat(one(state, new Command.RegisterClient(0, new UUID(1, 2))))
+        assertThat(one(state, new RegisterClientCommand(0, new UUID(1, 2))))
                 .isEqualTo(new Answer.Registered(6132169692583287286L));
-        assertThat(one(state, new Command.RegisterClient(7, new UUID(1, 3))))
+        assertThat(one(state, new RegisterClientCommand(7, new UUID(1, 3))))
                 .isEqualTo(new Answer.Registered(8349377476767724913L));
     }
 
     @Test
     void givesAClientItsRegistrationAgainAndAnotherUserAnother() {
-        Command register = new Command.RegisterClient(7, new UUID(1, 2));
+        Command register = new RegisterClientCommand(7, new UUID(1, 2));
         long first = registered(state, register);
         assertThat(registered(state, register)).isEqualTo(first);
         GroupState restored = GroupState.restore(state.snapshot());
         assertThat(registered(restored, register)).isEqualTo(first);
-        assertThat(registered(restored, new Command.RegisterClient(8, new UUID(1, 2))))
+        assertThat(registered(restored, new RegisterClientCommand(8, new UUID(1, 2))))
                 .isNotEqualTo(first);
 
         one(state, StateLimits.TICKET_RETENTION_MILLIS + 1, register(2));
@@ -116,7 +119,7 @@ class TicketTest {
         one(
                 state,
                 9_000,
-                new Command.AlterSequence(
+                new AlterSequenceCommand(
                         call(3), "public", "blocks", false, SequenceOptions.NONE, true, null));
         assertThat(one(GroupState.restore(state.snapshot()), 9_000, reserve)).isEqualTo(block);
         assertThat(one(state, 9_000, Requests.reserve(call(4), "blocks", 7, 1)))
@@ -151,7 +154,7 @@ class TicketTest {
     }
 
     private static Command grantUsage(Ticket ticket, boolean revoke) {
-        return new Command.GrantOnSequence(
+        return new GrantOnSequenceCommand(
                 ticket, "public", "orders", revoke, Privileges.USAGE, List.of(5L));
     }
 

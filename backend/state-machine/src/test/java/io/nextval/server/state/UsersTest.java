@@ -8,7 +8,14 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AlterUserCommand;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DropUserCommand;
+import io.nextval.server.command.GrantOnSchemaCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.access.AccessRefusals;
@@ -60,7 +67,7 @@ class UsersTest {
         assertThat(state.user("anna")).isEqualTo(new UserInfo(3, "anna", false, "v"));
         GroupState restored = GroupState.restore(state.snapshot());
         one(restored, drop(false, "anna"));
-        one(restored, new Command.CreateUser(call(++calls), "anna", false, null));
+        one(restored, new CreateUserCommand(call(++calls), "anna", false, null));
         assertThat(restored.user("anna")).isEqualTo(new UserInfo(4, "anna", false, null));
     }
 
@@ -74,13 +81,13 @@ class UsersTest {
 
     @Test
     void letsSuperusersOnlyCreateAndDropUsers() {
-        Command create = new Command.CreateUser(call(++calls), "bert", false, null);
+        Command create = new CreateUserCommand(call(++calls), "bert", false, null);
         assertRefused(one(state, as(ANNA, create)), "42501", "permission denied to create role");
         assertRefused(
                 one(state, as(ANNA, drop(false, "root"))),
                 "42501",
                 "permission denied to drop role");
-        Command again = new Command.CreateUser(call(++calls), "bert", false, null);
+        Command again = new CreateUserCommand(call(++calls), "bert", false, null);
         assertThat(one(state, as(ROOT, again))).isEqualTo(Answers.DONE);
         assertThat(one(state, as(ROOT, drop(false, "bert", "anna")))).isEqualTo(Answers.DONE);
     }
@@ -88,13 +95,13 @@ class UsersTest {
     /** The node that passed the command on may have believed something older. */
     @Test
     void believesItselfAndNotTheNodeThatAsks() {
-        Command.CreateUser create = new Command.CreateUser(call(++calls), "bert", false, null);
+        CreateUserCommand create = new CreateUserCommand(call(++calls), "bert", false, null);
         assertRefused(
-                one(state, new Command.As(ANNA, true, create)),
+                one(state, new AsUserCommand(ANNA, true, create)),
                 "42501",
                 "permission denied to create role");
         assertRefused(
-                one(state, as(77, new Command.CreateSchema(call(++calls), "x", false))),
+                one(state, as(77, new CreateSchemaCommand(call(++calls), "x", false))),
                 "28000",
                 "role with id 77 does not exist");
     }
@@ -154,7 +161,7 @@ class UsersTest {
 
     @Test
     void keepsUsersThatSchemasDependOn() {
-        one(state, as(ROOT, new Command.CreateSchema(call(++calls), "app", false)));
+        one(state, as(ROOT, new CreateSchemaCommand(call(++calls), "app", false)));
         one(state, grant(false, "app", ANNA));
         create("second", true);
 
@@ -172,7 +179,7 @@ class UsersTest {
 
     @Test
     void grantsOnSchemasByTheirOwnersOnly() {
-        one(state, as(ROOT, new Command.CreateSchema(call(++calls), "app", false)));
+        one(state, as(ROOT, new CreateSchemaCommand(call(++calls), "app", false)));
         create("bert", false);
         assertRefused(
                 one(state, as(ANNA, grant(false, "app", ANNA))),
@@ -199,9 +206,9 @@ class UsersTest {
 
     @Test
     void letsOnlyOwnersDropSchemas() {
-        one(state, as(ROOT, new Command.CreateSchema(call(++calls), "app", false)));
+        one(state, as(ROOT, new CreateSchemaCommand(call(++calls), "app", false)));
         assertRefused(
-                one(state, as(ANNA, new Command.CreateSchema(call(++calls), "x", false))),
+                one(state, as(ANNA, new CreateSchemaCommand(call(++calls), "x", false))),
                 "42501",
                 "permission denied for database nextval");
         assertRefused(dropSchema("app"), "42501", "must be owner of schema app");
@@ -211,7 +218,7 @@ class UsersTest {
 
     private Answer dropSchema(String name) {
         Task task = new Task.DropSchemas(List.of(name), false, true);
-        Answer started = one(state, as(ANNA, new Command.BeginTask(call(++calls), task)));
+        Answer started = one(state, as(ANNA, new BeginTaskCommand(call(++calls), task)));
         assertThat(started).isInstanceOf(Answer.Started.class);
         Answer outcome = state.taskOutcome(((Answer.Started) started).taskId());
         assertThat(outcome).isNotNull();
@@ -219,19 +226,19 @@ class UsersTest {
     }
 
     private Answer create(String name, boolean superuser) {
-        return one(state, new Command.CreateUser(call(++calls), name, superuser, "v"));
+        return one(state, new CreateUserCommand(call(++calls), name, superuser, "v"));
     }
 
     private Command alter(String name, @Nullable Boolean superuser, @Nullable String verifier) {
-        return new Command.AlterUser(call(++calls), name, superuser, verifier != null, verifier);
+        return new AlterUserCommand(call(++calls), name, superuser, verifier != null, verifier);
     }
 
     private Command drop(boolean ifExists, String... names) {
-        return new Command.DropUser(call(++calls), Arrays.asList(names), ifExists);
+        return new DropUserCommand(call(++calls), Arrays.asList(names), ifExists);
     }
 
     private Command grant(boolean revoke, String schema, long user) {
-        return new Command.GrantOnSchema(
+        return new GrantOnSchemaCommand(
                 call(++calls), schema, revoke, Privileges.CREATE, List.of(user));
     }
 

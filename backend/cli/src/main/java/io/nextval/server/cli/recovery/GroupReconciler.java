@@ -1,8 +1,17 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.DropUserCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.TaskCommands;
@@ -63,12 +72,12 @@ final class GroupReconciler {
         if (!task.decided()) {
             List<Finding> findings = new ArrayList<>();
             steps.forEach((group, prepare) -> findings.add(prepare(groups.get(group), prepare)));
-            catalog.apply(new Command.DecideTask(task.id(), findings));
+            catalog.apply(new DecideTaskCommand(task.id(), findings));
         }
         TaskInfo decided = catalog.state().currentTask();
         TaskCommands.finishCommands(decided == null ? task : decided, catalog.state().slots())
                 .forEach((group, finish) -> groups.get(group).apply(finish));
-        catalog.apply(new Command.CompleteTask(task.id()));
+        catalog.apply(new CompleteTaskCommand(task.id()));
     }
 
     /** A group that refuses to prepare has already finished the task. */
@@ -79,7 +88,7 @@ final class GroupReconciler {
     }
 
     private static void finish(OfflineGroup group, long task, boolean commit) {
-        group.apply(new Command.FinishTask(task, commit));
+        group.apply(new FinishTaskCommand(task, commit));
     }
 
     /**
@@ -90,24 +99,24 @@ final class GroupReconciler {
      */
     void replaceNodes(NodeRecord survivor) {
         for (NodeRecord node : catalog.state().nodes()) {
-            catalog.apply(new Command.ForgetNode(node.id(), node.incarnation()));
+            catalog.apply(new ForgetNodeCommand(node.id(), node.incarnation()));
         }
-        catalog.apply(new Command.RecordNode(survivor));
+        catalog.apply(new RecordNodeCommand(survivor));
     }
 
     /** Consumes the ids that lost catalog entries may have assigned, and that a group may hold. */
     void skipIds() {
         for (int i = 0; i < IDS_SKIPPED; i++) {
             String name = "skipped-" + UUID.randomUUID();
-            catalog.apply(new Command.CreateUser(catalog.ticket(), name, false, null));
-            catalog.apply(new Command.DropUser(catalog.ticket(), List.of(name), true));
-            catalog.apply(new Command.CreateSchema(catalog.ticket(), name, true));
+            catalog.apply(new CreateUserCommand(catalog.ticket(), name, false, null));
+            catalog.apply(new DropUserCommand(catalog.ticket(), List.of(name), true));
+            catalog.apply(new CreateSchemaCommand(catalog.ticket(), name, true));
             Task drop = new Task.DropSchemas(List.of(name), true, false);
-            catalog.apply(new Command.BeginTask(catalog.ticket(), drop));
+            catalog.apply(new BeginTaskCommand(catalog.ticket(), drop));
             TaskInfo task = catalog.state().currentTask();
             if (task != null) {
-                catalog.apply(new Command.DecideTask(task.id(), List.of()));
-                catalog.apply(new Command.CompleteTask(task.id()));
+                catalog.apply(new DecideTaskCommand(task.id(), List.of()));
+                catalog.apply(new CompleteTaskCommand(task.id()));
             }
         }
     }
@@ -130,7 +139,7 @@ final class GroupReconciler {
             }
         }
         for (String schema : missing) {
-            catalog.apply(new Command.CreateSchema(catalog.ticket(), schema, true));
+            catalog.apply(new CreateSchemaCommand(catalog.ticket(), schema, true));
         }
         return missing;
     }

@@ -1,8 +1,10 @@
 package io.nextval.server.cli.recovery;
 
 import io.nextval.server.cli.backup.Position;
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
@@ -24,7 +26,7 @@ final class OfflineGroup {
     }
 
     private static long register(GroupState state) {
-        List<Command> register = List.of(new Command.RegisterClient(0, UUID.randomUUID()));
+        List<Command> register = List.of(new RegisterClientCommand(0, UUID.randomUUID()));
         Answer answer = state.apply(new Batch(state.logTimeMillis(), register)).get(0);
         if (!(answer instanceof Answer.Registered)) {
             long allIdle = state.logTimeMillis() + StateLimits.TICKET_RETENTION_MILLIS + 1;
@@ -48,7 +50,7 @@ final class OfflineGroup {
 
     /** Moves a sequence forward with its keys; its accounts get the skipped range, dated now. */
     Answer moveOn(SequenceName name, Position to, String reason) {
-        apply(new Command.Barrier(0, 0));
+        apply(new BarrierCommand(0, 0));
         return state.moveOn(name, to.value(), to.ended(), reason);
     }
 

@@ -47,7 +47,7 @@ final class Replay {
         Replay replay = new Replay(group);
         replay.end = stored.read(replay::begin, replay::add);
         for (Batch batch : replay.last) {
-            if (batch.commands().stream().anyMatch(Replay::mayPutBack)) {
+            if (batch.commands().stream().anyMatch(Command::mayRewind)) {
                 replay.remember();
             }
             replay.apply(batch);
@@ -72,17 +72,6 @@ final class Replay {
         if (task != null && task.decided()) {
             decisions.put(task.id(), task.commit());
         }
-    }
-
-    private static boolean mayPutBack(Command command) {
-        if (command instanceof Command.As as) {
-            return mayPutBack(as.command());
-        }
-        return command instanceof Command.SetValue
-                || command instanceof Command.AlterSequence
-                || command instanceof Command.DropSequence
-                || command instanceof Command.ForDatabase
-                || command instanceof Command.FinishTask;
     }
 
     private void remember() {

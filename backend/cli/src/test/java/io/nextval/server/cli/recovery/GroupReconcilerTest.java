@@ -2,7 +2,14 @@ package io.nextval.server.cli.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AssignSlotsCommand;
+import io.nextval.server.command.BeginTaskCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -34,8 +41,8 @@ final class GroupReconcilerTest {
 
     @BeforeEach
     void begin() {
-        catalog.apply(new Command.AssignSlots(List.of(new SlotRun(0, 4095, 1))));
-        group.apply(new Command.AdoptSlots(0, 4095));
+        catalog.apply(new AssignSlotsCommand(List.of(new SlotRun(0, 4095, 1))));
+        group.apply(new AdoptSlotsCommand(0, 4095));
         create("public", "orders", 0);
     }
 
@@ -43,17 +50,17 @@ final class GroupReconcilerTest {
         SequenceDefinition plain =
                 new SequenceDefinition(DataType.BIGINT, 1, 1, 1, Long.MAX_VALUE, false, 1, true);
         return group.apply(
-                new Command.CreateSequence(group.ticket(), schema, name, plain, false, schemaId));
+                new CreateSequenceCommand(group.ticket(), schema, name, plain, false, schemaId));
     }
 
     private long begin(Task task) {
-        Answer answer = catalog.apply(new Command.BeginTask(catalog.ticket(), task));
+        Answer answer = catalog.apply(new BeginTaskCommand(catalog.ticket(), task));
         assertThat(answer).isInstanceOf(Answer.Started.class);
         return ((Answer.Started) answer).taskId();
     }
 
     private void prepare(long task) {
-        assertThat(group.apply(new Command.PrepareTask(task, List.of(ORDERS), List.of(), 0)))
+        assertThat(group.apply(new PrepareTaskCommand(task, List.of(ORDERS), List.of(), 0)))
                 .isInstanceOf(Answer.Prepared.class);
     }
 
@@ -61,7 +68,7 @@ final class GroupReconcilerTest {
     private boolean hasOrders() {
         assertThat(group.state().lockingTask()).isZero();
         assertThat(catalog.state().currentTask()).isNull();
-        return group.apply(new Command.NextByName(group.ticket(), "public", "orders", 1, false))
+        return group.apply(new NextByNameCommand(group.ticket(), "public", "orders", 1, false))
                 instanceof Answer.Granted;
     }
 
@@ -102,12 +109,12 @@ final class GroupReconcilerTest {
     @Test
     void givesNoIdAgainThatTheCatalogHasForgotten() {
         SchemaRef lost = new SchemaRef(3, "lost");
-        group.apply(new Command.PrepareTask(9, List.of(), List.of(lost), 0));
-        group.apply(new Command.FinishTask(9, true));
+        group.apply(new PrepareTaskCommand(9, List.of(), List.of(lost), 0));
+        group.apply(new FinishTaskCommand(9, true));
 
         ends.skipIds();
 
-        catalog.apply(new Command.CreateSchema(catalog.ticket(), "shop", false));
+        catalog.apply(new CreateSchemaCommand(catalog.ticket(), "shop", false));
         long id =
                 catalog.state().schemas().stream()
                         .filter(schema -> schema.name().equals("shop"))

@@ -2,6 +2,7 @@ package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
@@ -66,7 +67,7 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
 
     /** Builds the request of a node that wants to join. */
     static String admit(NodeRecord node, String zone) {
-        Batch batch = new Batch(0, List.of(new Command.AdmitNode(node, zone)));
+        Batch batch = new Batch(0, List.of(new AdmitNodeCommand(node, zone)));
         return ADMIT + Base64.getEncoder().encodeToString(BatchCodec.encode(batch));
     }
 
@@ -92,14 +93,14 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
         } else if (question.startsWith(ADMIT)) {
             byte[] bytes = Base64.getDecoder().decode(question.substring(ADMIT.length()));
             List<Command> commands = BatchCodec.decode(ByteBuffer.wrap(bytes)).commands();
-            if (commands.size() == 1 && commands.get(0) instanceof Command.AdmitNode admission) {
+            if (commands.size() == 1 && commands.get(0) instanceof AdmitNodeCommand admission) {
                 return admit(admission);
             }
         }
         throw new IllegalArgumentException("unknown question");
     }
 
-    private String admit(Command.AdmitNode command) {
+    private String admit(AdmitNodeCommand command) {
         try {
             if (!groups.get(0).allRead(command).get(WAIT_SECONDS, TimeUnit.SECONDS)) {
                 return LATER

@@ -1,12 +1,14 @@
 package io.nextval.server.cluster.bootstrap;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.Answer;
+import io.nextval.server.text.ReplicatedTexts;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,14 +63,17 @@ public final class NodeRegistration {
         if (!leader.equals(record.id())) {
             registerWithRemoteLeader();
         } else if (catalog.leading()) {
-            Answer answer = IdempotentCommands.propose(catalog, new Command.RecordNode(record));
-            stopIfRejected(answer instanceof Answer.Rejected rejected ? rejected.message() : "");
+            Answer answer = IdempotentCommands.propose(catalog, new RecordNodeCommand(record));
+            stopIfRejected(
+                    answer instanceof Answer.Rejected rejected
+                            ? ReplicatedTexts.reword(rejected.message())
+                            : "");
         }
     }
 
     /** The initial nodes of a cluster register their zones once all voters support the command. */
     private void registerZone(GroupReplica catalog) {
-        Command.AdmitNode command = new Command.AdmitNode(record, zone);
+        AdmitNodeCommand command = new AdmitNodeCommand(record, zone);
         boolean changed =
                 catalog.state().knownNodes().stream()
                         .anyMatch(n -> n.record().equals(record) && !n.zone().equals(zone));
@@ -79,7 +84,7 @@ public final class NodeRegistration {
 
     private void registerWithRemoteLeader() {
         try (PeerClient client = raft.peerClient()) {
-            stopIfRejected(client.tell(new Command.RecordNode(record)));
+            stopIfRejected(client.tell(new RecordNodeCommand(record)));
         } catch (IOException e) {
             // Expected while a cluster starts: the catalog has no reachable leader yet.
             boolean overdue = System.nanoTime() - startNanos > WARN_AFTER_NANOS;

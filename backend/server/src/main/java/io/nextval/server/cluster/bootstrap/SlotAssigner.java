@@ -1,7 +1,10 @@
 package io.nextval.server.cluster.bootstrap;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.Slots;
@@ -27,7 +30,7 @@ public final class SlotAssigner {
         GroupReplica catalog = raft.replicas().get(0);
         if (catalog.leading() && catalog.state().slots().isEmpty() && allRegistered(catalog)) {
             List<SlotRun> runs = evenRuns(raft.replicas().size() - 1);
-            var unused = IdempotentCommands.propose(catalog, new Command.AssignSlots(runs));
+            var unused = IdempotentCommands.propose(catalog, new AssignSlotsCommand(runs));
         }
         for (GroupReplica replica : raft.replicas()) {
             if (replica.group() == 0 || !replica.leading()) {
@@ -55,7 +58,7 @@ public final class SlotAssigner {
     private static void adoptSlots(GroupReplica replica, List<SlotRun> runs) {
         for (SlotRun run : runs) {
             if (run.group() == replica.group()) {
-                Command command = new Command.AdoptSlots(run.firstSlot(), run.lastSlot());
+                Command command = new AdoptSlotsCommand(run.firstSlot(), run.lastSlot());
                 var unused = IdempotentCommands.propose(replica, command);
             }
         }
@@ -66,7 +69,7 @@ public final class SlotAssigner {
      * their answers before it adopts slots, so that it misses no DROP.
      */
     private static void rememberDrops(GroupReplica replica, boolean waits) {
-        Command command = new Command.RememberDrops();
+        Command command = new RememberDropsCommand();
         if (!replica.state().remembersDrops()) {
             CompletableFuture<Boolean> supported = replica.allRead(command);
             if (waits

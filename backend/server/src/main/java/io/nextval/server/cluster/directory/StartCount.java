@@ -1,6 +1,6 @@
 package io.nextval.server.cluster.directory;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.view.KnownNode;
@@ -90,7 +90,7 @@ public final class StartCount {
             counted = true;
         }
         try (PeerClient client = raft.peerClient()) {
-            String refusal = client.tell(new Command.StartNode(id, incarnation, starts, start));
+            String refusal = client.tell(new StartNodeCommand(id, incarnation, starts, start));
             told = true;
             return refusal.isEmpty() ? "" : "another copy of it was started as well";
         } catch (IOException e) {

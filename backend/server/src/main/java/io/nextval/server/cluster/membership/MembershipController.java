@@ -4,7 +4,7 @@ import io.nextval.server.cluster.bootstrap.RemovalCheck;
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
-import io.nextval.server.command.Command;
+import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
@@ -343,7 +343,7 @@ public final class MembershipController implements AutoCloseable {
                 LOG.info("node {} has left the cluster", node.record().id());
                 var unused =
                         catalog.order(
-                                new Command.ForgetNode(
+                                new ForgetNodeCommand(
                                         node.record().id(), node.record().incarnation()));
             }
         }

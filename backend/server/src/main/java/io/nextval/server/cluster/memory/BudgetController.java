@@ -4,7 +4,7 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.memory.BudgetShares.Share;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
-import io.nextval.server.command.SetBudget;
+import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.memory.GroupMemory;
@@ -159,7 +159,8 @@ public final class BudgetController implements AutoCloseable {
             proposals.keysBefore = keys;
             proposals.latest =
                     replica.order(
-                            new SetBudget(next.heapBytes(), limit, next.sideBytes(), ceiling));
+                            new SetBudgetCommand(
+                                    next.heapBytes(), limit, next.sideBytes(), ceiling));
         }
     }
 

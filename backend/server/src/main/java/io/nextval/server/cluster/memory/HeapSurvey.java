@@ -3,7 +3,7 @@ package io.nextval.server.cluster.memory;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.SetBudget;
+import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.view.KnownNode;
 
@@ -29,7 +29,7 @@ final class HeapSurvey {
 
     private static final long GRACE_NANOS =
             TimeUnit.SECONDS.toNanos(Long.getLong("nextval.memory.graceSeconds", 120));
-    private static final Command ANY_BUDGET = new SetBudget(1, 0, 0, 0);
+    private static final Command ANY_BUDGET = new SetBudgetCommand(1, 0, 0, 0);
 
     private final ClusterView view;
     private final GroupReplica catalog;

@@ -1,6 +1,8 @@
 package io.nextval.server.cluster.transaction;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
@@ -115,7 +117,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
             findings.add(prepared.finding());
         }
         return !findings.isEmpty()
-                && !proposeToCatalog(new Command.DecideTask(task.id(), findings)).isEmpty();
+                && !proposeToCatalog(new DecideTaskCommand(task.id(), findings)).isEmpty();
     }
 
     private boolean finish(TaskInfo task) throws InterruptedException {
@@ -124,7 +126,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
             LOG.debug("task {}: a group cannot finish yet: {}", task.id(), answers);
             return false;
         }
-        for (Answer outcome : proposeToCatalog(new Command.CompleteTask(task.id()))) {
+        for (Answer outcome : proposeToCatalog(new CompleteTaskCommand(task.id()))) {
             if (!(outcome instanceof Answer.Busy)) {
                 answer(task.id(), outcome);
                 return true;

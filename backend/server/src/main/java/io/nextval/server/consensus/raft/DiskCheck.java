@@ -1,6 +1,6 @@
 package io.nextval.server.consensus.raft;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.state.Answer;
 
 import org.apache.ratis.server.RaftServer;
@@ -25,7 +25,7 @@ final class DiskCheck {
 
     /** Writes a barrier that no read waits for. Never blocks. */
     static void write(GroupReplica replica) {
-        CompletableFuture<Answer> unused = replica.order(new Command.Barrier(0, 0));
+        CompletableFuture<Answer> unused = replica.order(new BarrierCommand(0, 0));
     }
 
     /**

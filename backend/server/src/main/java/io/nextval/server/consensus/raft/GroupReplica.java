@@ -2,6 +2,8 @@ package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Feature;
+import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.monitoring.instruments.GroupMeters;
 import io.nextval.server.security.tls.ServerTls;
@@ -157,7 +159,7 @@ public final class GroupReplica implements AutoCloseable {
 
     /** Submits a proposal. Its callbacks report every outcome; this method does not throw. */
     public void propose(Proposal proposal) {
-        if (LargeProposals.isLarge(proposal.command())) {
+        if (proposal.command().isLarge()) {
             large.offer(proposal, proposer);
         } else {
             proposer.offer(proposal);
@@ -236,38 +238,38 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /**
-     * Whether every voter supports the command, see {@link FeatureGate}. For a command that removes
-     * a node, that node is not asked, because it may be dead.
+     * Whether every voter supports the command, see {@link Feature}. For a command that removes a
+     * node, that node is not asked, because it may be dead.
      */
     public CompletableFuture<Boolean> allRead(Command command) {
         RaftServer.Division d = division;
-        FeatureGate kind = FeatureGate.of(command);
-        if (d == null || kind == null || kind.isIn(state())) {
+        Feature feature = command.feature();
+        if (d == null || state().knows(feature)) {
             return CompletableFuture.completedFuture(d != null);
-        } else if (kind == FeatureGate.STAMPS) {
+        } else if (feature == Feature.STAMPS) {
             return allReadStamps(d);
-        } else if (kind == FeatureGate.KEYS) {
+        } else if (feature == Feature.KEYS) {
             // Ask for stamps first, so that the first accounts of a new cluster have timestamps.
             return allReadStamps(d)
                     .thenCompose(
                             yes ->
                                     yes
                                             ? CompletableFuture.completedFuture(true)
-                                            : link.allRead(kind, voters(), d.getId()));
+                                            : link.allRead(feature, voters(), d.getId()));
         }
-        Command asked = command instanceof Command.As as ? as.command() : command;
-        String leaving = asked instanceof Command.RemoveNode remove ? remove.node() : "";
+        Command asked = command.withoutUser();
+        String leaving = asked instanceof RemoveNodeCommand remove ? remove.node() : "";
         // Learners apply the log too, and one of an older version would reject this value.
         List<RaftPeer> staying =
-                (kind == FeatureGate.REPLICAS ? votersAndLearners() : voters())
+                (feature == Feature.REPLICAS ? votersAndLearners() : voters())
                         .stream()
                                 .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
                                 .toList();
-        return link.allRead(kind, staying, d.getId());
+        return link.allRead(feature, staying, d.getId());
     }
 
     private CompletableFuture<Boolean> allReadStamps(RaftServer.Division d) {
-        return link.allRead(FeatureGate.STAMPS, votersAndLearners(), d.getId())
+        return link.allRead(Feature.STAMPS, votersAndLearners(), d.getId())
                 .thenApply(
                         yes -> {
                             if (yes) {
@@ -284,12 +286,12 @@ public final class GroupReplica implements AutoCloseable {
     public void learnWhatAllRead() {
         RaftServer.Division d = division;
         CompletableFuture<Boolean> known = CompletableFuture.completedFuture(d != null);
-        for (FeatureGate kind : FeatureGate.values()) {
+        for (Feature feature : Feature.NEGOTIATED) {
             known =
                     known.thenCompose(
                             yes ->
                                     yes && d != null
-                                            ? link.allRead(kind, voters(), d.getId())
+                                            ? link.allRead(feature, voters(), d.getId())
                                             : CompletableFuture.completedFuture(false));
         }
     }
@@ -454,7 +456,7 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     private void stampIfReadable(GroupState state) {
-        if (FeatureGate.STAMPS.isIn(state)) {
+        if (state.knows(Feature.STAMPS)) {
             proposer.stamp();
         }
     }

@@ -1,9 +1,7 @@
 package io.nextval.server.consensus.raft;
 
-import io.nextval.server.command.Advance;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.RestoreAccounts;
-import io.nextval.server.command.SetMonitor;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 
@@ -22,27 +20,9 @@ final class LargeProposals {
 
     private final AtomicInteger waiting = new AtomicInteger();
 
-    static boolean isLarge(Command command) {
-        if (command instanceof Command.As as) {
-            return isLarge(as.command());
-        }
-        return command instanceof Command.CommentSequence
-                || command instanceof Command.AddKeys
-                || command instanceof RestoreAccounts
-                || command instanceof Advance
-                || command instanceof SetMonitor
-                || command instanceof Command.BeginTask
-                || command instanceof Command.GrantOnSequence
-                || command instanceof Command.GrantOnSchema
-                || command instanceof Command.GrantOnSchemas
-                || command instanceof Command.CreateUser
-                || command instanceof Command.AlterUser
-                || command instanceof Command.DropUser;
-    }
-
     /** How much of an entry a command takes at most, large ones aside. */
     static int bytes(Command command) {
-        if (command instanceof Command.NumberFor number) {
+        if (command instanceof NumberForCommand number) {
             int chars = number.schema().length() + number.name().length() + number.key().length();
             return Math.max(USUAL_BYTES, 3 * chars + 32);
         }

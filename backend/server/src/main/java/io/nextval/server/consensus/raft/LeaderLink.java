@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Feature;
 import io.nextval.server.state.Answer;
 import io.nextval.server.threads.DaemonThreads;
 
@@ -88,7 +89,7 @@ final class LeaderLink implements AutoCloseable {
      * @param self the member that asks, and reads them
      */
     CompletableFuture<Boolean> allRead(
-            FeatureGate kind, Collection<RaftPeer> peers, RaftPeerId self) {
+            Feature feature, Collection<RaftPeer> peers, RaftPeerId self) {
         Set<RaftPeerId> others =
                 peers.stream()
                         .map(RaftPeer::getId)
@@ -96,15 +97,15 @@ final class LeaderLink implements AutoCloseable {
                         .collect(Collectors.toUnmodifiableSet());
         return others.isEmpty()
                 ? CompletableFuture.completedFuture(true)
-                : peerCapabilities.all(kind, others, () -> ask(kind, peers, others));
+                : peerCapabilities.all(feature, others, () -> ask(feature, peers, others));
     }
 
     private CompletableFuture<Boolean> ask(
-            FeatureGate kind, Collection<RaftPeer> peers, Collection<RaftPeerId> members) {
+            Feature feature, Collection<RaftPeer> peers, Collection<RaftPeerId> members) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return call(peers, client -> allRead(kind, members, client));
+                        return call(peers, client -> allRead(feature, members, client));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -113,10 +114,9 @@ final class LeaderLink implements AutoCloseable {
     }
 
     private static boolean allRead(
-            FeatureGate kind, Collection<RaftPeerId> members, PeerClient client)
-            throws IOException {
+            Feature feature, Collection<RaftPeerId> members, PeerClient client) throws IOException {
         for (RaftPeerId member : members) {
-            if (!client.reads(kind, member)) {
+            if (!client.reads(feature, member)) {
                 return false;
             }
         }

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.config.ServerLimits;
@@ -21,7 +22,7 @@ import java.util.function.Function;
  * Serves linearizable reads of a group's state on this node, whether or not it is the leader.
  * Thread-safe; only the applying thread calls {@link #applied}.
  *
- * <p>A read waits for a {@link Command.Barrier} that was proposed after the read arrived. When this
+ * <p>A read waits for a {@link BarrierCommand} that was proposed after the read arrived. When this
  * node applies that entry, it has applied everything that was committed, and so everything that was
  * acknowledged, before the read. This relies only on the log, so a deposed leader cannot serve
  * stale state.
@@ -144,7 +145,7 @@ final class LinearizableReads {
 
     private void send(long barrier) {
         var unused =
-                log.apply(new Command.Barrier(id, barrier))
+                log.apply(new BarrierCommand(id, barrier))
                         .orTimeout(RESEND_MILLIS, TimeUnit.MILLISECONDS)
                         .whenComplete((answer, failure) -> checkLater(barrier, failure != null));
     }
@@ -183,7 +184,7 @@ final class LinearizableReads {
 
     private void findBarrier(long barrier, Batch batch, GroupState state) {
         for (Command command : batch.commands()) {
-            if (command instanceof Command.Barrier b && b.reader() == id && b.number() == barrier) {
+            if (command instanceof BarrierCommand b && b.reader() == id && b.number() == barrier) {
                 barrierApplied(barrier, state);
                 return;
             }

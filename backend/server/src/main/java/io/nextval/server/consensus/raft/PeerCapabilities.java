@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.command.Feature;
+
 import org.apache.ratis.protocol.RaftPeerId;
 
 import java.util.EnumMap;
@@ -10,27 +12,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Whether all members of a group read {@link FeatureGate}; one for all groups of a node. A yes is
- * for ever, but only of the members that were asked. After a no they are asked anew, once a second
- * at most: whoever wants to know meanwhile waits for that. Any thread.
+ * Remembers whether all replicas of a group support a {@link Feature}; one instance serves all
+ * groups of a node. A yes is permanent, but only for the replicas that were asked. After a no they
+ * are asked again, at most once a second, and callers wait for that. Thread-safe.
  */
 final class PeerCapabilities {
     private static final long ANSWER_MILLIS = 2_000;
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** What the members said, and when. */
+    /** Whether all replicas answered yes, and when. */
     private record Said(boolean all, long atNanos) {}
 
     private record Asked(Set<RaftPeerId> members, CompletableFuture<Said> answer) {
 
-        /** Whether this is what these members say or will say. */
+        /** Whether this answer, complete or pending, applies to these replicas. */
         boolean holdsFor(Set<RaftPeerId> now) {
             return answer.isDone()
                     ? answer.join().all() && members.containsAll(now)
                     : members.equals(now);
         }
 
-        /** How long these members are left alone, as they have just said no. */
+        /** How long to wait before asking these replicas again, after a no. */
         long restNanos(Set<RaftPeerId> now) {
             return answer.isDone() && members.equals(now)
                     ? answer.join().atNanos() + AGAIN_NANOS - System.nanoTime()
@@ -38,15 +40,17 @@ final class PeerCapabilities {
         }
     }
 
-    private final Map<FeatureGate, Asked> latest = new EnumMap<>(FeatureGate.class);
+    private final Map<Feature, Asked> latest = new EnumMap<>(Feature.class);
 
     /**
-     * @param members those that may not read them
-     * @param ask asks these members; a failure is a no
+     * Whether all these replicas support the feature.
+     *
+     * @param members the replicas whose support is not known
+     * @param ask asks them; a failure counts as no
      */
     synchronized CompletableFuture<Boolean> all(
-            FeatureGate kind, Set<RaftPeerId> members, Supplier<CompletableFuture<Boolean>> ask) {
-        Asked asked = latest.get(kind);
+            Feature feature, Set<RaftPeerId> members, Supplier<CompletableFuture<Boolean>> ask) {
+        Asked asked = latest.get(feature);
         if (asked == null || !asked.holdsFor(members)) {
             long restNanos = asked == null ? 0 : asked.restNanos(members);
             asked =
@@ -56,7 +60,7 @@ final class PeerCapabilities {
                                     .thenCompose(rested -> ask(ask))
                                     .exceptionally(problem -> false)
                                     .thenApply(all -> new Said(all, System.nanoTime())));
-            latest.put(kind, asked);
+            latest.put(feature, asked);
         }
         return asked.answer().thenApply(Said::all);
     }

@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Feature;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.transport.PeerClientRpc;
@@ -163,9 +164,9 @@ public final class PeerClient implements AutoCloseable {
      *
      * @throws IOException if the member does not answer
      */
-    boolean reads(FeatureGate kind, RaftPeerId member) throws IOException {
+    boolean reads(Feature feature, RaftPeerId member) throws IOException {
         RaftClientReply reply =
-                client.io().sendStaleRead(PeerRequests.reads(kind), ANY_INDEX, member);
+                client.io().sendStaleRead(PeerRequests.reads(feature), ANY_INDEX, member);
         return reply.isSuccess() && PeerRequests.isYes(reply.getMessage());
     }
 

@@ -1,13 +1,22 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.command.AdmitNodeCommand;
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.CreateStepCommand;
+import io.nextval.server.command.Feature;
+import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.PrepareTaskCommand;
+import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.StepAnswers;
+import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.SqlState;
 
 import org.apache.ratis.protocol.Message;
@@ -22,7 +31,7 @@ import java.util.function.Predicate;
 /**
  * The little that nodes say to one another over the Raft port beside the log itself: "record me in
  * the catalog", "let me in", "I start", "put this barrier or this step of a task into the log"
- * (writes), and "what do you know of me?" and "do you read this kind of command?" (reads of the
+ * (writes), and "what do you know of me?" and "do you read this feature of command?" (reads of the
  * peer alone).
  */
 public final class PeerRequests {
@@ -55,9 +64,9 @@ public final class PeerRequests {
     }
 
     private static boolean isStep(Command command) {
-        return command instanceof Command.PrepareTask
-                || command instanceof Command.FinishTask
-                || command instanceof Command.CreateStep;
+        return command instanceof PrepareTaskCommand
+                || command instanceof FinishTaskCommand
+                || command instanceof CreateStepCommand;
     }
 
     /** Asks a peer which disk it knows the node {@code id} by; send it as a stale read. */
@@ -66,8 +75,8 @@ public final class PeerRequests {
     }
 
     /** Asks a peer whether it reads these commands; send it as a stale read. */
-    static Message reads(FeatureGate kind) {
-        return Message.valueOf(kind.question());
+    static Message reads(Feature feature) {
+        return Message.valueOf(feature.question());
     }
 
     static boolean isYes(Message answer) {
@@ -90,9 +99,7 @@ public final class PeerRequests {
         return text.startsWith(KNOWN) ? text.substring(KNOWN.length()) : "";
     }
 
-    /**
-     * What is wrong with a {@link Command.RecordNode} according to the answer, empty if nothing.
-     */
+    /** What is wrong with a {@link RecordNodeCommand} according to the answer, empty if nothing. */
     public static String refusal(Message answer) {
         String text = answer.getContent().toStringUtf8();
         return text.equals(OK) ? "" : text;
@@ -108,7 +115,7 @@ public final class PeerRequests {
         try {
             for (Command command : BatchCodec.decode(content.asReadOnlyByteBuffer()).commands()) {
                 if (!isOfNodes(command)
-                        || (FeatureGate.of(command) != null && !allRead.test(command))) {
+                        || (command.feature() != Feature.BASE && !allRead.test(command))) {
                     return false;
                 }
             }
@@ -119,16 +126,16 @@ public final class PeerRequests {
     }
 
     private static boolean isOfNodes(Command command) {
-        return command instanceof Command.RecordNode
-                || command instanceof Command.AdmitNode
-                || command instanceof Command.StartNode
-                || command instanceof Command.Barrier
+        return command instanceof RecordNodeCommand
+                || command instanceof AdmitNodeCommand
+                || command instanceof StartNodeCommand
+                || command instanceof BarrierCommand
                 || isStep(command);
     }
 
     /** The same in a group all of whose members read everything. */
     static boolean acceptable(ByteString content) {
-        return acceptable(content, kind -> true);
+        return acceptable(content, feature -> true);
     }
 
     static Message reply(Batch batch, List<Answer> answers) {
@@ -145,10 +152,10 @@ public final class PeerRequests {
 
     /** All that a refusal says, in one line for who operates the node. */
     public static String text(Answer.Rejected refusal) {
-        StringBuilder text = new StringBuilder(refusal.message());
+        StringBuilder text = new StringBuilder(ReplicatedTexts.reword(refusal.message()));
         for (String more : List.of(refusal.detail(), refusal.hint())) {
             text.append(more.isEmpty() ? "" : text.toString().endsWith(".") ? " " : ". ")
-                    .append(more);
+                    .append(ReplicatedTexts.reword(more));
         }
         return text.toString();
     }
@@ -156,8 +163,8 @@ public final class PeerRequests {
     /** The answer that does not depend on what the peer has applied; null if there is none. */
     static @Nullable Message answer(Message request) {
         String text = request.getContent().toStringUtf8();
-        for (FeatureGate kind : FeatureGate.values()) {
-            if (kind.question().equals(text)) {
+        for (Feature feature : Feature.NEGOTIATED) {
+            if (feature.question().equals(text)) {
                 return Message.valueOf(YES);
             }
         }

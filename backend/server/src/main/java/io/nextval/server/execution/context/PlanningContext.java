@@ -3,10 +3,10 @@ package io.nextval.server.execution.context;
 import io.nextval.server.query.run.Actor;
 
 /**
- * What a statement is planned with: what the catalog said, and who asks. For one attempt at one
- * statement, on one thread.
+ * The schemas and users that the catalog reported, including the caller. Used for one attempt at
+ * one statement, on one thread.
  *
- * @param users empty if the statement neither names any nor comes from one
+ * @param users empty if the statement names no user and the connection is not authenticated
  */
 public record PlanningContext(Schemas schemas, Users users) {
     public Actor actor() {

@@ -112,7 +112,7 @@ public final class Schemas {
             return new SqlException(
                     SqlState.INSUFFICIENT_PRIVILEGE,
                     "permission denied for schema " + schema,
-                    "It is the system's and holds no sequences.",
+                    "It is a system schema and cannot hold sequences.",
                     "",
                     0);
         }

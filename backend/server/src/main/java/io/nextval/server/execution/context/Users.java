@@ -88,8 +88,8 @@ public final class Users {
         throw new SqlException(
                 SqlState.UNDEFINED_OBJECT,
                 "there is no current user",
-                "Nobody logged in on this connection.",
-                "say a user's name, or connect as one",
+                "This connection is not authenticated.",
+                "specify a user name, or connect as a user",
                 0);
     }
 

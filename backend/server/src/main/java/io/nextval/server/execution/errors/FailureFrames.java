@@ -1,7 +1,9 @@
 package io.nextval.server.execution.errors;
 
-import io.nextval.server.consensus.raft.FeatureGate;
+import io.nextval.server.command.Feature;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.state.Answer;
+import io.nextval.server.text.ReplicatedTexts;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Failure;
@@ -13,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Errors as frames. */
+/** Builds the failure frames of the binary protocol, each with its rule for retries. Stateless. */
 public final class FailureFrames {
     private static final Logger LOG = LoggerFactory.getLogger(FailureFrames.class);
 
@@ -28,7 +30,7 @@ public final class FailureFrames {
                 e.sqlState(), Retry.NEVER, e.getMessage(), e.detail(), e.hint(), e.position());
     }
 
-    /** Nothing was drawn. */
+    /** The statement asks for too many values; nothing was drawn. */
     public static Failure tooManyValues(long count, long most) {
         return new Failure(
                 SqlState.PROGRAM_LIMIT,
@@ -39,28 +41,29 @@ public final class FailureFrames {
                 0);
     }
 
-    /** Nothing was done for a database, since a node could not read it in the log. */
-    static Failure noDatabases(int group) {
-        return olderNodes("group " + group + " cannot tell databases apart before all of its");
+    /** A refusal of the state machine, with {@code message} in place of its own. */
+    public static Failure of(Answer.Rejected refusal, String message) {
+        return new Failure(
+                refusal.sqlState(),
+                Retry.NEVER,
+                ReplicatedTexts.reword(message),
+                ReplicatedTexts.reword(refusal.detail()),
+                ReplicatedTexts.reword(refusal.hint()),
+                0);
     }
 
-    /** Nothing was done about the members, since a node could not read it in the log. */
-    static Failure noMembers() {
-        return olderNodes("the members of the cluster cannot change before all");
-    }
-
-    /** A command of this kind was not carried out, since a node could not read it in the log. */
-    public static Failure unread(FeatureGate kind, int group) {
-        return switch (kind) {
-            case DATABASES -> noDatabases(group);
-            case MEMBERS -> noMembers();
-            case KEYS ->
-                    olderNodes(
-                            "group " + group + " cannot keep keys or accounts before all of its");
-            case CREATIONS -> olderNodes("sequences cannot be created together before all");
-            case REPLICAS -> olderNodes("REPLICAS cannot be set to 3 before all");
-            case STAMPS -> olderNodes("this statement cannot run before all");
-            case BUDGETS -> olderNodes("a memory budget cannot be set before all");
+    /** The command was not proposed, because a replica may be unable to read it. */
+    public static Failure unread(Feature feature, int group) {
+        return switch (feature) {
+            case BASE -> throw new IllegalArgumentException("every version supports " + feature);
+            case DATABASES ->
+                    olderNodes("group " + group + " cannot record which databases use a sequence");
+            case MEMBERS -> olderNodes("the cluster's membership cannot change");
+            case KEYS -> olderNodes("group " + group + " cannot keep idempotency keys or accounts");
+            case CREATIONS -> olderNodes("sequences cannot be created in one batch");
+            case REPLICAS -> olderNodes("REPLICAS cannot be set to 3");
+            case STAMPS -> olderNodes("this statement cannot run");
+            case BUDGETS -> olderNodes("a memory budget cannot be set");
         };
     }
 
@@ -68,48 +71,48 @@ public final class FailureFrames {
         return new Failure(
                 SqlState.UPGRADE_INCOMPLETE,
                 Retry.NEVER,
-                what + " nodes were seen in a version that can",
+                what + " until all nodes have confirmed that they support it",
                 "",
-                "Start all nodes, with the newest version, and send it again.",
+                "Upgrade and start every node, then retry.",
                 0);
     }
 
-    /** See {@link io.nextval.server.execution.MemoryGate}; this attempt was not executed. */
+    /** The node's heap is full during an upgrade; this attempt was not executed. */
     public static Failure fullWithoutBudget() {
         return new Failure(
                 SqlState.OUT_OF_MEMORY,
                 Retry.SAFE,
                 "no room for more data: this node's memory budget is used up",
-                "The cluster has no common budget before all nodes were seen in a version that has one.",
+                "The cluster has no shared budget until every node has been upgraded.",
                 "Forget old accounts, drop sequences, or give every node a larger heap; then upgrade or remove the older nodes.",
                 0);
     }
 
-    /** Too much waits already; nothing was executed. */
+    /** A queue is full; nothing was executed. */
     public static Failure overloaded(String what) {
         return new Failure(
                 SqlState.INSUFFICIENT_RESOURCES,
                 Retry.SAFE,
                 what,
                 "",
-                "Send it again after a short pause.",
+                "Retry after a short pause.",
                 0);
     }
 
-    /** It may have been executed, or still be; the same ticket gets the answer. */
+    /** The request may have been executed. A retry with the same request id gets the answer. */
     public static Failure unknown(String why) {
         return new Failure(
                 SqlState.OUTCOME_UNKNOWN,
                 Retry.UNKNOWN,
                 why,
                 "",
-                "Send it again under the same ticket.",
+                "Retry with the same request id.",
                 0);
     }
 
     /**
-     * What a failed future or thread says. Nothing was executed if a group did not answer, because
-     * only reading waits for groups in this way.
+     * The failure for an exception. If a group did not answer, nothing was executed, because only
+     * reads wait for groups in this way.
      */
     public static Failure of(Throwable problem) {
         Throwable cause = problem;
@@ -124,11 +127,10 @@ public final class FailureFrames {
                     Retry.SAFE,
                     String.valueOf(e.getMessage()),
                     "",
-                    "Send it again; if that does not help, look whether a majority of the nodes"
-                            + " runs.",
+                    "Retry. If the error persists, check that a quorum of the nodes is running.",
                     0);
         } else if (cause instanceof RejectedExecutionException) {
-            return overloaded("too many statements wait");
+            return overloaded("too many statements are waiting");
         }
         LOG.error("a statement failed in an unexpected way", cause);
         return of(SqlState.INTERNAL_ERROR, "internal error: " + cause);

@@ -3,7 +3,7 @@ package io.nextval.server.execution.errors;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 
-/** Refusals for want of a privilege, in PostgreSQL's words. Stateless. */
+/** The errors for a missing privilege, in PostgreSQL's wording. Stateless. */
 public final class PermissionErrors {
 
     private PermissionErrors() {}
@@ -24,16 +24,16 @@ public final class PermissionErrors {
         return of("permission denied for database " + name, "");
     }
 
-    /** CREATE, ALTER or DROP of a user by one who is no superuser. */
+    /** CREATE, ALTER or DROP USER by a user who is not a superuser. */
     public static SqlException role(String verb, String detail) {
         return of("permission denied to " + verb + " role", detail);
     }
 
-    /** ALTER CLUSTER by one who is no superuser. */
+    /** ALTER CLUSTER by a user who is not a superuser. */
     public static SqlException cluster() {
         return of(
                 "permission denied to alter the cluster",
-                "Only superusers may change who is in the cluster.");
+                "Only superusers may change the cluster's membership.");
     }
 
     public static SqlException setRole(String name) {

@@ -62,7 +62,7 @@ public final class SessionChecks {
                 "",
                 NearestName.of(name, names)
                         .map(Hints::didYouMean)
-                        .orElse("SHOW ALL shows what there is"),
+                        .orElse("SHOW ALL lists the parameters"),
                 0);
     }
 
@@ -141,14 +141,14 @@ public final class SessionChecks {
         long factor = UNIT_MILLIS.getOrDefault(unit, 1L);
         long divisor = unit.equals("us") ? MICROS_PER_MILLI : 1;
         if (number / divisor > MILLIS_MAX / factor) {
-            throw bad(name, value, "the greatest value is " + MILLIS_MAX + " ms");
+            throw bad(name, value, "the maximum is " + MILLIS_MAX + " ms");
         }
         return Long.toString(number / divisor * factor);
     }
 
     private static String encoding(String name, String value) throws SqlException {
         if (!ENCODINGS.contains(encodingName(value)) && !isOtherEncoding(value)) {
-            throw bad(name, value, "all texts are UTF8");
+            throw bad(name, value, "only UTF8 is supported");
         }
         return "UTF8";
     }

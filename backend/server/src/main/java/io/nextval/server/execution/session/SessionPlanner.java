@@ -21,19 +21,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Makes the program of a statement about the session: checked actions. Stateless. */
+/** Compiles a session statement into validated actions, which the driver runs. Stateless. */
 public final class SessionPlanner {
     private SessionPlanner() {}
 
     /**
-     * @throws SqlException 42704 unknown variable, 55P02 one that is fixed, 22023 a value that it
-     *     does not take
+     * Compiles SET, RESET, DISCARD and the transaction statements.
+     *
+     * @throws SqlException 42704 unknown parameter, 55P02 read-only parameter, 22023 invalid value
      */
     public static Program plan(Session session) throws SqlException {
         return program(tag(session.actions().get(0)), session.actions(), List.of());
     }
 
-    /** SET that gives the value back. */
+    /** Compiles {@code set_config}, a SET that returns the value. */
     public static Program plan(SetConfig set) throws SqlException {
         ColumnSource value = new ColumnSource.Constant(set.value());
         return program(

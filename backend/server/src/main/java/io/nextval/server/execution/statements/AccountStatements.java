@@ -1,9 +1,11 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.command.Advance;
+import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
@@ -132,7 +134,8 @@ final class AccountStatements {
         Ticket ticket = request.ticket();
         if (ticket == null) {
             return new StatementRouter.Answered(
-                    FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command needs a ticket"));
+                    FailureFrames.of(
+                            SqlState.PROTOCOL_VIOLATION, "a command requires a request id"));
         }
         Command.Ticketed command;
         try {
@@ -160,7 +163,7 @@ final class AccountStatements {
             numbers.add(number(value(number, parameters)));
         }
         if (call.function() == Function.FORGET) {
-            return new Command.ForgetNumbers(
+            return new ForgetNumbersCommand(
                     ticket, sequence.schema(), sequence.name(), numbers.get(0));
         }
         Expression reason = call.reason();
@@ -169,14 +172,15 @@ final class AccountStatements {
                     SqlState.INVALID_PARAMETER_VALUE,
                     "the reason is empty",
                     "",
-                    "Say why nothing has these numbers.",
+                    "Give the reason why these numbers are not used.",
                     0);
         }
         if (call.function() == Function.ADVANCE) {
             String why = reason == null ? "advance" : value(reason, parameters).toString();
-            return new Advance(ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
+            return new AdvanceCommand(
+                    ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
         }
-        return new Command.EndNumbers(
+        return new EndNumbersCommand(
                 ticket,
                 sequence.schema(),
                 sequence.name(),

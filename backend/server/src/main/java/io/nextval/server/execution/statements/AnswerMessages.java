@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a client is told what became of its statement. The groups know neither sessions nor schemas,
- * so their messages name a sequence by its schema, unless that is {@code public}; the client is
- * told the name as it wrote it, or that there is no such schema. DROP, and what only passes over a
- * sequence, say no schema, as in PostgreSQL. Immutable.
+ * Adapts the messages of the state machine to a statement. A group knows neither sessions nor
+ * schemas, so it qualifies every name outside {@code public}. The client instead sees the name as
+ * it wrote it, or that the schema does not exist. As in PostgreSQL, DROP and "skipping" notices
+ * omit the schema. Immutable.
  */
 public final class AnswerMessages {
-    /** For requests that are not texts: what a group says is passed on. */
+    /** For requests without SQL text: messages are passed on unchanged. */
     public static final AnswerMessages NONE = new AnswerMessages(Map.of(), List.of());
 
     private static final String PUBLIC = "public";
@@ -33,7 +33,9 @@ public final class AnswerMessages {
     }
 
     /**
-     * @param sessionSchema where names without a schema stand
+     * For a DDL statement.
+     *
+     * @param sessionSchema the schema of unqualified names
      */
     static AnswerMessages of(Statement asked, String sessionSchema, Schemas schemas) {
         Statement statement = CommandPlanner.bare(asked);
@@ -69,12 +71,12 @@ public final class AnswerMessages {
         return new AnswerMessages(words, List.of());
     }
 
-    /** The same, and a notice that goes with success. */
+    /** A copy that adds this notice to a successful result. */
     AnswerMessages and(Notice notice) {
         return new AnswerMessages(words, List.of(notice));
     }
 
-    /** What a client is told of success, besides what a group says. */
+    /** The notices that a successful result gets in addition to the group's. */
     public List<Notice> besides() {
         return besides;
     }

@@ -108,7 +108,7 @@ final class BacktickNames {
                                         SqlState.AMBIGUOUS_ALIAS,
                                         "a name in backticks is ambiguous: there are " + names,
                                         "",
-                                        "write the one that is meant without backticks",
+                                        "write the exact name without backticks",
                                         0)));
             }
         }

@@ -3,7 +3,10 @@ package io.nextval.server.execution.statements;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.membership.NodeRemovalPlan;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.ExpectHostCommand;
+import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.errors.PermissionErrors;
@@ -44,7 +47,7 @@ final class ClusterStatements {
     private static final Notice NO_CERTIFICATES =
             new Notice(
                     SqlState.SUCCESSFUL_COMPLETION,
-                    "nodes join without this, since there is no TLS between them");
+                    "ADD HOST is not needed, because the nodes do not use TLS between them");
 
     /** Nodes with much to do may need several elections until a group has a leader again. */
     private static final long SETTLING_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
@@ -83,13 +86,13 @@ final class ClusterStatements {
                             .thenApply(now -> removal(remove.node(), now, ticket, planned)));
         }
         if (statement instanceof AddHost add) {
-            Command.Ticketed command = new Command.ExpectHost(ticket, add.host());
+            Command.Ticketed command = new ExpectHostCommand(ticket, add.host());
             return view.config().security().tls().ca() != null
                     ? planned.proposed(command)
                     : planned.proposed(command, AnswerMessages.NONE.and(NO_CERTIFICATES));
         }
         int replicas = ((SetReplicas) statement).replicas();
-        Command.Ticketed command = new Command.SetReplicas(ticket, Replicas.explicit(replicas));
+        Command.Ticketed command = new SetReplicasCommand(ticket, Replicas.explicit(replicas));
         int nodes = view.nodes().size();
         return replicas <= nodes
                 ? planned.proposed(command)
@@ -106,7 +109,7 @@ final class ClusterStatements {
                         && NodeRemovalPlan.of(node, cluster.get())
                                 instanceof NodeRemovalPlan.Blocked blocked
                 ? new StatementRouter.Answered(refused(node, blocked))
-                : planned.proposed(new Command.RemoveNode(ticket, node));
+                : planned.proposed(new RemoveNodeCommand(ticket, node));
     }
 
     /**
@@ -206,6 +209,6 @@ final class ClusterStatements {
         String count = nodes == 1 ? "is one node" : "are " + nodes + " nodes";
         return new Notice(
                 SqlState.SUCCESSFUL_COMPLETION,
-                "there " + count + ": groups get more members as others join");
+                "there " + count + ": groups get more voters as nodes join");
     }
 }

@@ -1,12 +1,26 @@
 package io.nextval.server.execution.statements;
 
+import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.ForDatabaseCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.command.RestoreAccounts;
-import io.nextval.server.command.SetQuota;
+import io.nextval.server.command.ReserveCommand;
+import io.nextval.server.command.RestoreAccountsCommand;
+import io.nextval.server.command.SetQuotaCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.PermissionErrors;
@@ -32,12 +46,12 @@ import io.nextval.wire.Ticket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes commands for the log of statements. Stateless. */
+/** Turns DDL statements into log commands. Stateless. */
 public final class CommandPlanner {
 
     private CommandPlanner() {}
 
-    /** True for a statement that changes something, and so goes through the log. */
+    /** True for a statement that changes state, and therefore goes through the log. */
     static boolean isCommand(Statement statement) {
         return statement instanceof CreateSequence
                 || statement instanceof AlterSequence
@@ -55,9 +69,9 @@ public final class CommandPlanner {
     }
 
     /**
-     * The group that commands go to, and the user they act for.
+     * Where a command is proposed, and for which user.
      *
-     * @param group the group that they are proposed to
+     * @param group the number of the group
      */
     record Planned(int group, Actor actor) {
         StatementRouter.Proposed proposed(Command.Ticketed command) {
@@ -70,28 +84,28 @@ public final class CommandPlanner {
     }
 
     /**
-     * The command in the name of the user it acts for. What a superuser does to numbers needs no
-     * name, since nothing is checked or owned then.
+     * Wraps the command with its user. A superuser's draws need no wrapper, because they check no
+     * privilege and create nothing.
      */
     public static Command.Ticketed by(Actor actor, Command.Ticketed command) {
         if (actor.userId() == Actor.NOBODY || (actor.superuser() && ofNumbers(command))) {
             return command;
         }
-        return new Command.As(actor.userId(), actor.superuser(), command);
+        return new AsUserCommand(actor.userId(), actor.superuser(), command);
     }
 
     private static boolean ofNumbers(Command.Ticketed command) {
-        return command instanceof Command.Next
-                || command instanceof Command.NextByName
-                || command instanceof Command.SetValue
-                || command instanceof Command.UseSequence
-                || command instanceof Command.Reserve;
+        return command instanceof NextCommand
+                || command instanceof NextByNameCommand
+                || command instanceof SetValueCommand
+                || command instanceof UseSequenceCommand
+                || command instanceof ReserveCommand;
     }
 
     /**
-     * The user that a statement acts for. The owner of a schema drops a sequence in it as a
-     * superuser does, whoever owns that; the sequence's group does not know the schema's owner. Of
-     * several sequences the catalog sees to this.
+     * The user as whom a statement runs. The owner of a schema may drop any sequence in it. The
+     * sequence's group does not know that owner, so the command runs as a superuser's. For several
+     * sequences, the catalog applies this rule.
      */
     static Actor actor(Statement asked, String sessionSchema, PlanningContext context) {
         Actor actor = context.actor();
@@ -105,7 +119,7 @@ public final class CommandPlanner {
                 : actor;
     }
 
-    /** The statement without the database that it is made for. */
+    /** The statement without its FOR DATABASE clause. */
     static Statement bare(Statement statement) {
         return statement instanceof ForDatabase of ? of.statement() : statement;
     }
@@ -116,12 +130,12 @@ public final class CommandPlanner {
     }
 
     /**
-     * The command of a statement for which {@link #isCommand} holds, and that neither {@link
-     * UserStatements} nor {@link ClusterStatements} takes.
+     * The command for a statement that {@link #isCommand} accepts, and that is not for {@link
+     * UserStatements} or {@link ClusterStatements}.
      *
-     * @param sessionSchema where names without a schema stand
+     * @param sessionSchema the schema of unqualified names
      * @throws SqlException 3F000 unknown schema, 22023 bad options, 42501 not allowed
-     * @throws CommandFormatException if it is more than fits
+     * @throws CommandFormatException if the command exceeds a limit of the log format
      */
     static Command.Ticketed of(
             Statement statement, Ticket ticket, String sessionSchema, PlanningContext context)
@@ -132,7 +146,7 @@ public final class CommandPlanner {
             if (!context.actor().may(Privileges.CREATE, schema)) {
                 throw PermissionErrors.schema(schema.name());
             }
-            return new Command.CreateSequence(
+            return new CreateSequenceCommand(
                     ticket,
                     schema.name(),
                     create.name().name(),
@@ -141,7 +155,7 @@ public final class CommandPlanner {
                     schema.id());
         } else if (statement instanceof AlterSequence alter) {
             AlterSequence.Restart restart = alter.restart();
-            return new Command.AlterSequence(
+            return new AlterSequenceCommand(
                     ticket,
                     schema(
                             alter.name(),
@@ -157,54 +171,54 @@ public final class CommandPlanner {
         } else if (statement instanceof DropSequence drop) {
             return drop(drop, ticket, sessionSchema, schemas);
         } else if (statement instanceof CommentOnSequence comment) {
-            return new Command.CommentSequence(
+            return new CommentSequenceCommand(
                     ticket,
                     schemas.of(comment.name(), sessionSchema, Schemas.Use.ALTER).name(),
                     comment.name().name(),
                     comment.comment());
         } else if (statement instanceof AddKeys add) {
-            return new Command.AddKeys(
+            return new AddKeysCommand(
                     ticket,
                     Schemas.nameOf(add.name(), sessionSchema),
                     add.name().name(),
                     add.packed());
         } else if (statement instanceof AddAccounts add) {
-            return new RestoreAccounts(
+            return new RestoreAccountsCommand(
                     ticket,
                     schemas.of(add.name(), sessionSchema, Schemas.Use.ALTER).name(),
                     add.name().name(),
                     add.packed());
         } else if (statement instanceof AlterSequenceQuota quota) {
-            return new SetQuota(
+            return new SetQuotaCommand(
                     ticket,
                     schemas.of(quota.name(), sessionSchema, Schemas.Use.ALTER).name(),
                     quota.name().name(),
                     quota.keys(),
                     quota.accounts());
         } else if (statement instanceof ForDatabase of) {
-            return new Command.ForDatabase(
+            return new ForDatabaseCommand(
                     of.database(), of(of.statement(), ticket, sessionSchema, context));
         } else if (statement instanceof UseSequence use) {
             String schema = schemas.of(use.name(), sessionSchema, Schemas.Use.FUNCTION).name();
             String name = use.name().name();
             Long value = use.value();
             return value == null
-                    ? new Command.UseSequence(ticket, schema, name, use.database())
-                    : new Command.ForDatabase(
+                    ? new UseSequenceCommand(ticket, schema, name, use.database())
+                    : new ForDatabaseCommand(
                             use.database(),
-                            new Command.SetValue(ticket, schema, name, value, use.called()));
+                            new SetValueCommand(ticket, schema, name, value, use.called()));
         } else if (statement instanceof CreateSchema create) {
             if (!context.actor().unlimited()) {
                 throw PermissionErrors.database(StatementRouter.DATABASE);
             }
             Schemas.checkNew(create.name());
-            return new Command.CreateSchema(ticket, create.name(), create.ifNotExists());
+            return new CreateSchemaCommand(ticket, create.name(), create.ifNotExists());
         }
         DropSchema drop = (DropSchema) statement;
         for (String name : drop.names()) {
             Schemas.checkDroppable(name);
         }
-        return new Command.BeginTask(
+        return new BeginTaskCommand(
                 ticket, new Task.DropSchemas(drop.names(), drop.ifExists(), drop.cascade()));
     }
 
@@ -218,9 +232,9 @@ public final class CommandPlanner {
         }
         if (targets.size() == 1) {
             Target only = targets.get(0);
-            return new Command.DropSequence(ticket, only.schema(), only.name(), drop.ifExists());
+            return new DropSequenceCommand(ticket, only.schema(), only.name(), drop.ifExists());
         }
-        return new Command.BeginTask(ticket, new Task.DropSequences(targets, drop.ifExists()));
+        return new BeginTaskCommand(ticket, new Task.DropSequences(targets, drop.ifExists()));
     }
 
     /** With IF EXISTS, a schema that is missing only means that the sequence is missing. */

@@ -2,6 +2,7 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
+import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Refusals;
@@ -13,7 +14,6 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
-import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
 
 import org.jspecify.annotations.Nullable;
@@ -77,12 +77,6 @@ public record CountedAnswer(String label, Function function, int asked) {
 
     static Failure noAccounts(SequenceName name) {
         Answer.Rejected refusal = Refusals.noAccounts(name);
-        return new Failure(
-                refusal.sqlState(),
-                Retry.NEVER,
-                refusal.message(),
-                refusal.detail(),
-                refusal.hint(),
-                0);
+        return FailureFrames.of(refusal, refusal.message());
     }
 }

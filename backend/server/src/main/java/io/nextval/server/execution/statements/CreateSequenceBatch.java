@@ -1,8 +1,9 @@
 package io.nextval.server.execution.statements;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -26,14 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The statements of an {@link Execute#EACH}: one task of the catalog for all of them, see {@link
- * Task.CreateSequences}. Whatever is not a plain CREATE SEQUENCE that can succeed ends the row, and
- * is left to the client, which sends it as any other statement. Immutable.
+ * The statements of an {@link Execute#EACH} request, which become one {@link Task.CreateSequences}
+ * transaction. The batch ends before the first statement that is not a plain CREATE SEQUENCE, or
+ * that cannot succeed; the client then sends that statement by itself. Immutable.
  *
- * @param statements those in front of the first one that is something else
+ * @param statements the leading CREATE SEQUENCE statements
  */
 record CreateSequenceBatch(List<CreateSequence> statements) {
-    /** Reads the texts. */
+    /** Parses the statements. */
     static CreateSequenceBatch of(List<@Nullable Object> texts) {
         List<CreateSequence> statements = new ArrayList<>();
         for (Object text : texts) {
@@ -80,15 +81,15 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
         Task task = new Task.CreateSequences(context.actor().userId(), sequences);
         return new StatementRouter.Noted(
                 new CommandPlanner.Planned(request.group(), context.actor())
-                        .proposed(new Command.BeginTask(ticket, task)),
+                        .proposed(new BeginTaskCommand(ticket, task)),
                 new Note(statements, request.schema(), client));
     }
 
     private static @Nullable NewSequence sequence(
             CreateSequence statement, Ticket ticket, String schema, PlanningContext context) {
         try {
-            Command.CreateSequence create =
-                    (Command.CreateSequence) CommandPlanner.of(statement, ticket, schema, context);
+            CreateSequenceCommand create =
+                    (CreateSequenceCommand) CommandPlanner.of(statement, ticket, schema, context);
             return new NewSequence(
                     new Target(create.schema(), create.name()),
                     create.schemaId(),
@@ -98,7 +99,7 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
         }
     }
 
-    /** Writes down each of those that were created. */
+    /** Writes an audit line for each sequence that was created. */
     private record Note(List<CreateSequence> statements, String schema, ClientInfo client)
             implements OutcomeListener {
         @Override

@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -40,8 +41,8 @@ final class DropWarnings {
 
     /** The same command, with the warning among what its client is told of a success. */
     StatementRouter.Outcome warned(StatementRouter.Proposed drop) {
-        Command command = drop.command() instanceof Command.As as ? as.command() : drop.command();
-        if (!(command instanceof Command.BeginTask begin)) {
+        Command command = drop.command().withoutUser();
+        if (!(command instanceof BeginTaskCommand begin)) {
             return drop;
         }
         List<CompletableFuture<List<SequenceInfo>>> reads = new ArrayList<>();

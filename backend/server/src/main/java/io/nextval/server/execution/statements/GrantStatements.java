@@ -1,7 +1,10 @@
 package io.nextval.server.execution.statements;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.GrantChange;
+import io.nextval.server.command.GrantOnSchemaCommand;
+import io.nextval.server.command.GrantOnSchemasCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -36,7 +39,7 @@ final class GrantStatements {
                     List.of(
                             new Notice(
                                     SqlState.WARNING,
-                                    "USAGE on a schema changes nothing: everybody has it")));
+                                    "USAGE on a schema has no effect: every user has it")));
 
     private GrantStatements() {}
 
@@ -65,7 +68,7 @@ final class GrantStatements {
                 context.schemas().require(schema);
             }
             return planned.proposed(
-                    new Command.BeginTask(ticket, new Task.GrantInSchemas(all.schemas(), change)));
+                    new BeginTaskCommand(ticket, new Task.GrantInSchemas(all.schemas(), change)));
         }
         List<String> schemas = ((Grant.Schemas) grant.target()).names();
         for (String schema : schemas) {
@@ -77,9 +80,9 @@ final class GrantStatements {
         }
         return planned.proposed(
                 schemas.size() == 1
-                        ? new Command.GrantOnSchema(
+                        ? new GrantOnSchemaCommand(
                                 ticket, schemas.get(0), grant.revoke(), ofSchemas, users)
-                        : new Command.GrantOnSchemas(
+                        : new GrantOnSchemasCommand(
                                 ticket,
                                 schemas,
                                 new GrantChange(grant.revoke(), ofSchemas, users)));
@@ -94,7 +97,7 @@ final class GrantStatements {
             PlanningContext context)
             throws SqlException {
         return planned.proposed(
-                new Command.GrantOnSequence(
+                new GrantOnSequenceCommand(
                         ticket,
                         context.schemas().of(name, sessionSchema, Schemas.Use.ALTER).name(),
                         name.name(),
@@ -118,7 +121,7 @@ final class GrantStatements {
             targets.add(new Target(schema, name.name()));
         }
         return planned.proposed(
-                new Command.BeginTask(ticket, new Task.GrantOnSequences(targets, change)),
+                new BeginTaskCommand(ticket, new Task.GrantOnSequences(targets, change)),
                 AnswerMessages.of(names, sessionSchema));
     }
 

@@ -72,7 +72,7 @@ record KeyColumn(String label, String type) {
                     Retry.SAFE,
                     failure.message(),
                     "",
-                    "Ask again with the same key: it gets the same number.",
+                    "Retry with the same idempotency key, which returns the same number.",
                     0);
         }
         return frame instanceof Redirect redirect && redirect.reason() == RedirectReason.MOVED
@@ -83,11 +83,9 @@ record KeyColumn(String label, String type) {
     private Frame row(long number, List<Notice> notices) {
         Object value;
         try {
-            // Only numeric types and text are converted; otherwise the number passes unchanged.
-            boolean castable = !type.equals("bool") && !type.equals("timestamptz");
-            value = castable ? Casts.to(number, type, ZoneOffset.UTC) : Long.valueOf(number);
+            value = Casts.to(number, type, ZoneOffset.UTC);
         } catch (SQLException e) {
-            return FailureFrames.of(SqlState.NUMBER_OUT_OF_RANGE, String.valueOf(e.getMessage()));
+            return FailureFrames.of(e.getSQLState(), String.valueOf(e.getMessage()));
         }
         return new Result(
                 List.of(new ResultColumn(label, type)), List.of(List.of(value)), -1, notices);

@@ -36,12 +36,12 @@ final class KeyParts {
             return CompletableFuture.completedFuture(
                     FailureFrames.of(
                             SqlState.INSUFFICIENT_PRIVILEGE,
-                            "only superusers may read what a dump has"));
+                            "only superusers may read the data of a dump"));
         } else if (part < 0 || part >= DumpedKeys.PARTS) {
             return CompletableFuture.completedFuture(
                     FailureFrames.of(
                             SqlState.INVALID_PARAMETER_VALUE,
-                            "there are parts 0 to " + (DumpedKeys.PARTS - 1)));
+                            "the part must be between 0 and " + (DumpedKeys.PARTS - 1)));
         }
         CompletableFuture<List<DumpedKeys>> all = CompletableFuture.completedFuture(List.of());
         for (GroupReplica replica : view.replicas()) {

@@ -3,6 +3,7 @@ package io.nextval.server.execution.statements;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.context.Actors;
@@ -38,11 +39,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs {@code SELECT number_for('s', 'key')}. Any thread; never waits.
+ * Executes {@code SELECT number_for('s', 'key')}. Thread-safe; never blocks.
  *
- * <p>To a driver it is a query, which it may send as often as it likes: the key sees to it that
- * there is one number. A driver that knows no better tries one node after the other until it finds
- * the leader; others go there by the program's slot.
+ * <p>To a driver this is a query that it may repeat freely, because the idempotency key guarantees
+ * one number. An older driver tries the nodes in turn until it reaches the leader; a newer one
+ * routes by the slot in the plan.
  */
 final class NumberForStatement {
 
@@ -54,7 +55,7 @@ final class NumberForStatement {
         this.actors = new Actors(view);
     }
 
-    /** The number that a statement asks for; null if it is another statement. */
+    /** The {@code number_for} call of a statement; null for any other statement. */
     static Expression.@Nullable NumberFor in(@Nullable Statement statement) {
         return statement instanceof Select select
                         && select.items().size() == 1
@@ -65,6 +66,8 @@ final class NumberForStatement {
     }
 
     /**
+     * Compiles the statement.
+     *
      * @param names values of the parameters that name a sequence
      */
     static Program plan(
@@ -142,7 +145,7 @@ final class NumberForStatement {
             }
             Actor actor = actors.of(client.sessionUser());
             Command command =
-                    new Command.NumberFor(
+                    new NumberForCommand(
                             actor.userId(),
                             actor.superuser(),
                             schema,
@@ -162,7 +165,7 @@ final class NumberForStatement {
         }
     }
 
-    /** All groups of a node share its memory; once there is a budget, it sees to that. */
+    /** Whether this node's heap is full. Always false once the cluster has a memory budget. */
     private boolean isFull() {
         long keys = 0;
         for (GroupReplica replica : view.replicas()) {

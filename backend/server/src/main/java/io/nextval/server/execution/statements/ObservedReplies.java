@@ -7,7 +7,7 @@ import io.nextval.wire.Frame;
 
 import java.util.function.UnaryOperator;
 
-/** A way back for answers that somebody looks at first. */
+/** Passes each reply through a function before it is sent. */
 record ObservedReplies(Replies replies, UnaryOperator<Frame> look) implements Replies {
     @Override
     public void reply(int requestId, Frame frame) {

@@ -3,8 +3,8 @@ package io.nextval.server.execution.statements;
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.monitoring.instruments.Events;
 
-/** Writes down what became of a request before its client is told. */
+/** Observes the outcome of a request before the client is answered. */
 public interface OutcomeListener {
-    /** The way back for the request's answer. */
+    /** Wraps the replies, so that this listener sees the answer first. */
     Replies on(Replies replies, Events events);
 }

@@ -25,8 +25,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The way to the engine of the catalog: bounds how much it has to do, so that queries never keep
- * numbers waiting. Any thread; nothing blocks.
+ * Passes catalog queries to the query engine and limits how many run, so that they never delay
+ * draws. Thread-safe; never blocks.
  */
 final class QueryLimiter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueryLimiter.class);
@@ -50,7 +50,7 @@ final class QueryLimiter implements AutoCloseable {
         describers.allowCoreThreadTimeOut(true);
     }
 
-    /** Loads what the first query would load. */
+    /** Loads the classes that the first query would load. */
     void warmUp() {
         try {
             describers.execute(
@@ -59,7 +59,7 @@ final class QueryLimiter implements AutoCloseable {
                             engine.warmUp();
                         } catch (RuntimeException | Error e) {
                             if (!describers.isShutdown()) {
-                                LOG.error("the engine of the catalog cannot run its examples", e);
+                                LOG.error("the warm-up of the query engine failed", e);
                             }
                         }
                     });
@@ -68,13 +68,12 @@ final class QueryLimiter implements AutoCloseable {
         }
     }
 
-    /** The rows of a query, or why there are none; never fails. */
+    /** The result or the failure of a query; the future never completes exceptionally. */
     CompletableFuture<Frame> run(
             Statement statement, List<@Nullable Object> parameters, SessionInfo session) {
         if (!running.tryAcquire()) {
             return CompletableFuture.completedFuture(
-                    FailureFrames.overloaded(
-                            RUNNING_MAX + " queries about the catalog run at once already"));
+                    FailureFrames.overloaded(RUNNING_MAX + " catalog queries are already running"));
         }
         CompletableFuture<Frame> answered;
         try {
@@ -89,13 +88,14 @@ final class QueryLimiter implements AutoCloseable {
                 });
     }
 
-    /** The program of a query, or why it has none; never fails. */
+    /** The plan or the failure of a query; the future never completes exceptionally. */
     CompletableFuture<Frame> program(Statement statement, SessionInfo session) {
         CompletableFuture<Frame> program = new CompletableFuture<>();
         try {
             describers.execute(() -> program.complete(describe(statement, session)));
         } catch (RejectedExecutionException e) {
-            program.complete(FailureFrames.overloaded("too many queries wait to be planned"));
+            program.complete(
+                    FailureFrames.overloaded("too many queries are waiting to be planned"));
         }
         return program;
     }

@@ -176,7 +176,7 @@ final class SelectPlanner {
                 SqlState.FEATURE_NOT_SUPPORTED,
                 "a cast of a cast is not supported",
                 "",
-                "cast once, to the type that the column shall have",
+                "cast once, to the type of the result",
                 0);
     }
 
@@ -233,7 +233,7 @@ final class SelectPlanner {
         if (text == null) {
             throw new SqlException(
                     SqlState.WRONG_PARAMETER_COUNT,
-                    "no name of a sequence for parameter " + parameter,
+                    "no sequence name was given for parameter " + parameter,
                     "",
                     "",
                     0);

@@ -36,12 +36,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What the audit log is told of a command, once its outcome is known and before its client is; and
- * what its client is told besides the answer. It holds names, never a text or a password.
- * Immutable.
+ * Writes a command to the audit log once its outcome is known, before the client is answered, and
+ * adds notices to the answer. It holds names only, never SQL text or a password. Immutable.
  *
- * @param object what is done, to what
- * @param notices go with the answer
+ * @param object the action and its object
+ * @param notices are added to the answer
  */
 record StatementAudit(AuditLog.Event event, String object, ClientInfo client, List<Notice> notices)
         implements OutcomeListener {
@@ -144,18 +143,18 @@ record StatementAudit(AuditLog.Event event, String object, ClientInfo client, Li
         return Schemas.nameOf(name, schema) + '.' + name.name();
     }
 
-    /** The way back for the command's answer, which passes by here. */
+    /** Wraps the replies, so that the outcome is audited. */
     @Override
     public Replies on(Replies replies, Events events) {
         return new ObservedReplies(replies, frame -> noted(frame, events));
     }
 
-    /** Writes down that the command was carried out. */
+    /** Records that the command succeeded. */
     void done(Events events) {
         write(AuditLog.OK, events);
     }
 
-    /** A redirect is no outcome, nor is "unknown": the client sends the command again. */
+    /** A redirect or an unknown outcome is not audited: the client will retry. */
     private Frame noted(Frame frame, Events events) {
         if (frame instanceof Failure failure) {
             if (failure.retry() != Retry.UNKNOWN) {
@@ -172,7 +171,10 @@ record StatementAudit(AuditLog.Event event, String object, ClientInfo client, Li
         return frame;
     }
 
-    /** What was not done, because of other databases, is told by its warning. */
+    /**
+     * If the command was skipped because other databases use the sequence, its warning is the
+     * outcome.
+     */
     private static String outcome(Result result) {
         return result.notices().stream()
                 .map(Notice::sqlState)

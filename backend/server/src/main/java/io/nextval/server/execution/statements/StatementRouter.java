@@ -51,15 +51,15 @@ import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 
 /**
- * What a statement's text means: its program, and for those sent as text, its execution. Used by
- * the parsing threads; never waits.
+ * Parses SQL text, then compiles it for the driver or routes it to the class that executes it.
+ * Called on the parser threads; never blocks.
  */
 public final class StatementRouter implements AutoCloseable {
-    /** The one database, and the user where a client names none, as drivers have it too. */
+    /** The name of the only database, and the default user name. */
     static final String DATABASE = "nextval";
 
     private static final Failure NO_TICKET =
-            FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command needs a ticket");
+            FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command requires a request id");
 
     private final ClusterView view;
     private final Executor parsers;
@@ -76,7 +76,9 @@ public final class StatementRouter implements AutoCloseable {
     private final DropWarnings drops;
 
     /**
-     * @param parsers where to go on with a statement that waited for the catalog
+     * Creates a router.
+     *
+     * @param parsers continues a statement that waited for the catalog
      */
     public StatementRouter(
             ClusterView view,
@@ -97,7 +99,7 @@ public final class StatementRouter implements AutoCloseable {
         this.accounts = new AccountStatements(view);
     }
 
-    /** A final frame, a command for the log of a group, or one of these later. */
+    /** A final reply, a command to propose to a group, or the future of either. */
     public sealed interface Outcome permits Answered, Proposed, Later, Noted, Shown {}
 
     public record Answered(Frame frame) implements Outcome {}
@@ -105,13 +107,13 @@ public final class StatementRouter implements AutoCloseable {
     public record Proposed(int group, Command command, AnswerMessages messages)
             implements Outcome {}
 
-    /** An outcome whose answer is written down, and may say more. */
+    /** An outcome whose answer passes through a listener. */
     public record Noted(Outcome outcome, OutcomeListener note) implements Outcome {}
 
     /**
-     * An outcome that is a number and shown as a row.
+     * An outcome whose number is returned as a row.
      *
-     * @param way makes the way back on which that is done
+     * @param way wraps the replies to convert the number
      */
     public record Shown(Outcome outcome, UnaryOperator<Replies> way) implements Outcome {}
 
@@ -125,12 +127,12 @@ public final class StatementRouter implements AutoCloseable {
         queries.warmUp();
     }
 
-    /** How many texts were parsed so far, and not found in the cache. */
+    /** How many statements were parsed because they were not in the cache. */
     public long parses() {
         return cache.parses();
     }
 
-    /** The program of a text. */
+    /** Compiles a statement. */
     public Outcome compile(Compile request, ClientInfo client) {
         try {
             Reading reading = cache.parse(request.sql());
@@ -163,7 +165,7 @@ public final class StatementRouter implements AutoCloseable {
                 context -> compiled(statement, notices, request, names, context));
     }
 
-    /** The session keeps the values of CURRVAL, so whether it may see them is looked up here. */
+    /** The driver answers CURRVAL itself, so the privilege for it is checked here. */
     private Outcome compiled(
             Statement statement,
             List<String> notices,
@@ -182,7 +184,7 @@ public final class StatementRouter implements AutoCloseable {
                 : later(references.readable(program, context.actor()));
     }
 
-    /** The plan of a text, for a client of version 1. */
+    /** Compiles a statement for a client of protocol version 1. */
     public Outcome prepare(Prepare request, ClientInfo client) {
         return planned(compile(new Compile(request.schema(), request.sql(), List.of()), client));
     }
@@ -201,7 +203,7 @@ public final class StatementRouter implements AutoCloseable {
         return compiled;
     }
 
-    /** Runs a query, or says which command a text stands for. */
+    /** Runs a query, or returns the log command for a statement. */
     public Outcome execute(Execute request, ClientInfo client) {
         if (request.sql().equals(Execute.EACH)) {
             return each(request, client);
@@ -217,8 +219,8 @@ public final class StatementRouter implements AutoCloseable {
     }
 
     /**
-     * The same for the number of a key, if the text was parsed before; null for anything else. For
-     * event loops, which keep the order of a connection's requests.
+     * As {@link #execute}, for a {@code number_for} statement that is in the cache; otherwise null.
+     * Called on event loops, which preserves the order of the requests of a connection.
      */
     public @Nullable Outcome numberFor(Execute request, ClientInfo client) {
         Reading reading = cache.known(request.sql());
@@ -276,7 +278,7 @@ public final class StatementRouter implements AutoCloseable {
             return new Answered(
                     FailureFrames.of(
                             SqlState.FEATURE_NOT_SUPPORTED,
-                            "a statement about the session is not run as a text"));
+                            "a session statement is run by the driver and cannot be sent for execution"));
         } catch (SqlException e) {
             return new Answered(FailureFrames.of(e));
         }
@@ -320,8 +322,8 @@ public final class StatementRouter implements AutoCloseable {
     }
 
     /**
-     * Tries with the schemas that this node knows. They may be old, so before it says that one does
-     * not exist it asks the catalog: a session sees what it made itself.
+     * Tries with this node's copy of the schemas. The copy may be stale, so the catalog is read
+     * before a schema is reported missing: a session always sees its own changes.
      */
     private Outcome attempt(SessionUser sessionUser, Attempt attempt) {
         Actor actor;
@@ -336,7 +338,7 @@ public final class StatementRouter implements AutoCloseable {
         return context.schemas().missed() ? informed(sessionUser, attempt) : outcome;
     }
 
-    /** Asks the catalog first, so that all that was done before is known, privileges included. */
+    /** Reads the catalog first, so that every earlier change is visible, including privileges. */
     private Outcome informed(SessionUser sessionUser, Attempt attempt) {
         GroupReplica catalog = view.replica(GroupState.CATALOG_GROUP);
         if (catalog == null) {

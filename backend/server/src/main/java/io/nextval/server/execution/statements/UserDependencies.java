@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whether users own anything or were granted anything, which keeps them from being dropped. All
- * groups are read, one after the other; what is granted after that is granted to an id that no user
- * will ever have again, so it is harmless. Any thread.
+ * Checks whether users own objects or hold privileges, which prevents DROP USER. It reads the
+ * groups one after the other. A privilege that is granted after the read is harmless, because user
+ * ids are never reused. Thread-safe.
  */
 final class UserDependencies {
     private static final int LISTED_MAX = 20;
@@ -34,7 +34,7 @@ final class UserDependencies {
         this.view = view;
     }
 
-    /** Why the users cannot be dropped, in PostgreSQL's words; null if nothing keeps them. */
+    /** The error for these users, in PostgreSQL's wording; null if they can be dropped. */
     CompletableFuture<@Nullable Failure> of(List<UserInfo> users) {
         List<CompletableFuture<Map<String, List<String>>>> reads = new ArrayList<>();
         for (GroupReplica replica : view.replicas()) {
@@ -102,7 +102,7 @@ final class UserDependencies {
                 Retry.NEVER,
                 "role \"" + user + "\" cannot be dropped because some objects depend on it",
                 String.join("\n", lines),
-                "drop what it owns or give it another owner, and revoke what it was granted",
+                "drop its objects or change their owner, and revoke its privileges",
                 0);
     }
 }

@@ -1,8 +1,13 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.SetMonitor;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DropUserCommand;
+import io.nextval.server.command.SetMonitorCommand;
+import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
@@ -84,7 +89,7 @@ final class UserStatements {
             }
             Password password = create.options().password();
             return planned.proposed(
-                    new Command.CreateUser(
+                    new CreateUserCommand(
                             ticket,
                             create.name(),
                             Boolean.TRUE.equals(create.options().superuser()),
@@ -99,7 +104,7 @@ final class UserStatements {
             for (UserReference member : grant.members()) {
                 names.add(context.users().of(member).name());
             }
-            return planned.proposed(new SetMonitor(ticket, names, !grant.revoke()));
+            return planned.proposed(new SetMonitorCommand(ticket, names, !grant.revoke()));
         } else if (statement instanceof Grant grant) {
             return GrantStatements.outcome(grant, ticket, sessionSchema, planned, context);
         }
@@ -159,10 +164,10 @@ final class UserStatements {
         if (!own) {
             boolean attribute = user.id() == actor.userId();
             requireSuperuser(
-                    actor, "alter", attribute ? "change the attribute SUPERUSER of" : "change");
+                    actor, "alter", attribute ? "change the SUPERUSER attribute of" : "change");
         }
         Password password = alter.options().password();
-        return new Command.AlterUser(
+        return new AlterUserCommand(
                 ticket,
                 user.name(),
                 alter.options().superuser(),
@@ -181,7 +186,7 @@ final class UserStatements {
             }
         }
         StatementRouter.Outcome outcome =
-                planned.proposed(new Command.DropUser(ticket, drop.names(), drop.ifExists()));
+                planned.proposed(new DropUserCommand(ticket, drop.names(), drop.ifExists()));
         boolean missing = existing.size() < Set.copyOf(drop.names()).size();
         if (existing.isEmpty() || (missing && !drop.ifExists())) {
             return outcome;
@@ -217,7 +222,7 @@ final class UserStatements {
             // A change of nothing finds out whether there is such a sequence of this user.
             Notice notice = new Notice(SqlState.WARNING, "role \"" + missing + NO_OWNER);
             return planned.proposed(
-                    new Command.AlterSequence(
+                    new AlterSequenceCommand(
                             ticket,
                             schema,
                             name.name(),
@@ -230,7 +235,7 @@ final class UserStatements {
         UserInfo owner = context.users().of(alter.owner());
         StatementRouter.Outcome outcome =
                 planned.proposed(
-                        new Command.SetSequenceOwner(ticket, schema, name.name(), owner.id()),
+                        new SetSequenceOwnerCommand(ticket, schema, name.name(), owner.id()),
                         AnswerMessages.of(name, sessionSchema));
         GroupReplica replica = view.replica(planned.group());
         boolean toAnother = !context.actor().owns(owner.id());

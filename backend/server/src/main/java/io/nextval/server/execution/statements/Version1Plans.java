@@ -75,7 +75,7 @@ final class Version1Plans {
                 && type.equals(typeOf(constant.value(), type))) {
             return new PlanColumn(column.label(), type, -1, constant.value());
         }
-        throw newer("what stands beside the number");
+        throw newer("a column beside the number");
     }
 
     /** The type of a value that version 1 has; null for others. */

@@ -3,10 +3,13 @@ package io.nextval.server.consensus.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateStepCommand;
 import io.nextval.server.command.NewSequence;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.security.tls.ServerTls;
@@ -112,10 +115,10 @@ class GroupStateMachineTest {
         long saved =
                 savedAfter(
                         machine -> {
-                            apply(machine, 1, new Command.AdoptSlots(0, 4095));
+                            apply(machine, 1, new AdoptSlotsCommand(0, 4095));
                             for (int task = 1; task <= 10; task++) {
                                 assertThat(machine.saving()).isFalse();
-                                Command.CreateStep step = thousandSequences(task);
+                                CreateStepCommand step = thousandSequences(task);
                                 apply(machine, task + 1, step, step.finished());
                             }
                         });
@@ -127,7 +130,7 @@ class GroupStateMachineTest {
     @Test
     void savesTheStateUnaskedAfterTwoMegabytesOfEntriesThatLeaveNothingInIt() throws Exception {
         Command[] draws = new Command[1_000];
-        Arrays.fill(draws, new Command.NextByName(new Ticket(1, 1, 1), "public", "s", 1, true));
+        Arrays.fill(draws, new NextByNameCommand(new Ticket(1, 1, 1), "public", "s", 1, true));
         int entries = 2_000_000 / BatchCodec.encode(new Batch(1, List.of(draws))).length;
 
         long saved =
@@ -141,12 +144,12 @@ class GroupStateMachineTest {
         assertThat(saved).isBetween(entries * 9L / 10, entries + 1L);
     }
 
-    private static Command.CreateStep thousandSequences(int task) {
+    private static CreateStepCommand thousandSequences(int task) {
         List<NewSequence> sequences = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
             sequences.add(new NewSequence(new Target("public", "s" + task + "_" + i), 0, PLAIN));
         }
-        return new Command.CreateStep(task, false, 0, sequences);
+        return new CreateStepCommand(task, false, 0, sequences);
     }
 
     /** The last entry in the snapshot that a new group saves when it is given this log. */

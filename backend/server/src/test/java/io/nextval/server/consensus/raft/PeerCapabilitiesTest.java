@@ -1,10 +1,12 @@
 package io.nextval.server.consensus.raft;
 
-import static io.nextval.server.consensus.raft.FeatureGate.DATABASES;
-import static io.nextval.server.consensus.raft.FeatureGate.MEMBERS;
+import static io.nextval.server.command.Feature.DATABASES;
+import static io.nextval.server.command.Feature.MEMBERS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.command.Feature;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Test;
@@ -74,7 +76,7 @@ class PeerCapabilitiesTest {
         assertThat(second).succeedsWithin(Duration.ofSeconds(5)).isEqualTo(true);
     }
 
-    private CompletableFuture<Boolean> all(FeatureGate kind, String... members) {
+    private CompletableFuture<Boolean> all(Feature kind, String... members) {
         Set<RaftPeerId> ids =
                 Arrays.stream(members).map(RaftPeerId::valueOf).collect(Collectors.toSet());
         return peerCapabilities.all(

@@ -2,9 +2,16 @@ package io.nextval.server.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.Feature;
+import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.RecordNodeCommand;
+import io.nextval.server.command.RemoveNodeCommand;
+import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.wire.Ticket;
@@ -25,35 +32,35 @@ class PeerRequestsTest {
 
     @Test
     void letsNodesInThatJoinOrStart() {
-        assertThat(acceptable(new Command.RecordNode(NODE), false)).isTrue();
-        assertThat(acceptable(new Command.AdmitNode(NODE, "east"), true)).isTrue();
-        assertThat(acceptable(new Command.StartNode("n3", DIRECTORY, 2, DIRECTORY), true)).isTrue();
+        assertThat(acceptable(new RecordNodeCommand(NODE), false)).isTrue();
+        assertThat(acceptable(new AdmitNodeCommand(NODE, "east"), true)).isTrue();
+        assertThat(acceptable(new StartNodeCommand("n3", DIRECTORY, 2, DIRECTORY), true)).isTrue();
     }
 
     @Test
     void writesNothingThatAMemberMayNotRead() {
-        assertThat(acceptable(new Command.AdmitNode(NODE, "east"), false)).isFalse();
-        assertThat(acceptable(new Command.StartNode("n3", DIRECTORY, 2, DIRECTORY), false))
+        assertThat(acceptable(new AdmitNodeCommand(NODE, "east"), false)).isFalse();
+        assertThat(acceptable(new StartNodeCommand("n3", DIRECTORY, 2, DIRECTORY), false))
                 .isFalse();
     }
 
     @Test
     void leavesToTheLeaderAndToUsersWhatIsTheirs() {
-        assertThat(acceptable(new Command.ForgetNode("n3", DIRECTORY), true)).isFalse();
-        assertThat(acceptable(new Command.RemoveNode(new Ticket(1, 1, 1), "n3"), true)).isFalse();
-        assertThat(acceptable(new Command.SetReplicas(new Ticket(1, 1, 1), 5), true)).isFalse();
+        assertThat(acceptable(new ForgetNodeCommand("n3", DIRECTORY), true)).isFalse();
+        assertThat(acceptable(new RemoveNodeCommand(new Ticket(1, 1, 1), "n3"), true)).isFalse();
+        assertThat(acceptable(new SetReplicasCommand(new Ticket(1, 1, 1), 5), true)).isFalse();
         assertThat(PeerRequests.acceptable(ByteString.copyFromUtf8("?"), kind -> true)).isFalse();
     }
 
     @Test
     void tellsANodeWhyItIsRefusedAndTheWayOut() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
-        Batch admission = new Batch(0, List.of(new Command.AdmitNode(NODE, "")));
+        Batch admission = new Batch(0, List.of(new AdmitNodeCommand(NODE, "")));
         Batch other =
                 new Batch(
                         0,
                         List.of(
-                                new Command.RecordNode(
+                                new RecordNodeCommand(
                                         new NodeRecord("n3", new UUID(0, 9), "", "", 0, ""))));
 
         assertThat(refusal(admission, catalog.apply(admission))).isEmpty();
@@ -67,7 +74,7 @@ class PeerRequestsTest {
 
     @Test
     void saysThatItReadsEveryKindOfCommands() {
-        for (FeatureGate kind : FeatureGate.values()) {
+        for (Feature kind : Feature.NEGOTIATED) {
             Message answer = PeerRequests.answer(PeerRequests.reads(kind));
             assertThat(answer).as("%s", kind).isNotNull().matches(PeerRequests::isYes);
         }

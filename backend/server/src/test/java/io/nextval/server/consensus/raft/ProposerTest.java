@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.state.Answer;
 
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +28,7 @@ class ProposerTest {
     private record Entry(List<Command> commands, PendingBatch batch) {}
 
     private static final class Request implements Proposal {
-        private final Command command = new Command.RegisterClient(0, UUID.randomUUID());
+        private final Command command = new RegisterClientCommand(0, UUID.randomUUID());
         private final List<String> outcomes = Collections.synchronizedList(new ArrayList<>());
 
         @Override

@@ -1,6 +1,7 @@
 package io.nextval.server.state.access;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.NumberForCommand;
 
 /**
  * Who asks for a command.
@@ -12,11 +13,11 @@ public record Caller(long id, boolean unchecked) {
     /** Somebody who did not log in, where nobody has to; or the cluster itself. */
     public static final Caller ANYBODY = new Caller(0, true);
 
-    public static Caller of(Command.As as) {
+    public static Caller of(AsUserCommand as) {
         return new Caller(as.userId(), as.superuser());
     }
 
-    public static Caller of(Command.NumberFor command) {
+    public static Caller of(NumberForCommand command) {
         return command.userId() == 0 ? ANYBODY : new Caller(command.userId(), command.superuser());
     }
 

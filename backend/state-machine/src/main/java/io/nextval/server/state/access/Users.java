@@ -1,7 +1,9 @@
 package io.nextval.server.state.access;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.CreateUserCommand;
+import io.nextval.server.command.DropUserCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.NoticeText;
@@ -46,7 +48,7 @@ public final class Users {
      *
      * @param roomBytes what the memory budget has left; the first user is created regardless
      */
-    public Answer create(Command.CreateUser command, Caller caller, long roomBytes) {
+    public Answer create(CreateUserCommand command, Caller caller, long roomBytes) {
         String name = command.name();
         if (name.equals("public") || name.equals("none")) {
             return AccessRefusals.reservedUser(name);
@@ -73,7 +75,7 @@ public final class Users {
         return name.startsWith("pg_") || name.equals("public") || name.equals("none");
     }
 
-    public Answer alter(Command.AlterUser command, Caller caller) {
+    public Answer alter(AlterUserCommand command, Caller caller) {
         UserInfo user = byName.get(command.name());
         if (user == null) {
             return AccessRefusals.unknownUser(command.name());
@@ -101,7 +103,7 @@ public final class Users {
     /**
      * Says why somebody who is no superuser may not alter the user; empty if nothing is in the way.
      */
-    private static String whyNotAlter(UserInfo user, Command.AlterUser command, Caller caller) {
+    private static String whyNotAlter(UserInfo user, AlterUserCommand command, Caller caller) {
         if (user.superuser()) {
             return "Only roles with the SUPERUSER attribute may alter roles with the SUPERUSER"
                     + " attribute.";
@@ -140,7 +142,7 @@ public final class Users {
                 .noneMatch(user -> user.superuser() && !without.contains(user));
     }
 
-    public Answer drop(Command.DropUser command, Caller caller, List<SchemaInfo> schemas) {
+    public Answer drop(DropUserCommand command, Caller caller, List<SchemaInfo> schemas) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedRole(
                     "drop", "Only roles with the SUPERUSER attribute may drop roles.");

@@ -1,30 +1,28 @@
 /**
- * Who may do what, by PostgreSQL's rules and in its words.
+ * Users, ownership and privileges, with PostgreSQL's rules and messages.
  *
- * <p>In come a {@link io.nextval.server.state.access.Caller}, who asks, and the {@link
- * io.nextval.server.state.access.Access} of a sequence or schema, which is its owner and its
- * grants. Out goes yes, or one of the {@link io.nextval.server.state.access.AccessRefusals}. {@link
- * io.nextval.server.state.access.Users} has the users themselves, in the catalog group only; other
- * groups know them by their ids.
+ * <p>A check takes a {@link Caller} and the {@link Access} of a sequence or schema (its owner and
+ * grants), and either passes or gives one of the {@link AccessRefusals}. {@link Users} exists only
+ * in the catalog group; other groups know users by id. Ids are never reused, so a leftover grant
+ * gives nobody access. Password verifiers are part of the state and its snapshots, and must never
+ * reach a message or a log line.
  *
- * <p>What is dangerous: a node tells with each command who asks, and the groups believe it. The
- * catalog looks again, since it knows who was dropped. An id is never given to another user, so a
- * grant that is left over gives nobody anything. Verifiers of passwords are part of the state and
- * of its snapshots, and must not get into a message or a log line.
+ * <p><b>Where checks happen.</b> The group that owns a sequence stores its owner and grants, and
+ * checks them when it applies a command. A REVOKE thus has a position in the log, and holds on
+ * every node when it returns, with no cache to invalidate. Users and schemas are in the catalog
+ * group, which has two consequences:
  *
- * <p><b>Why here.</b> Owner and grants of a sequence are in the group that owns it, and are checked
- * when a command is applied, not when a node receives it. So a REVOKE has a place in the log, and
- * whatever is asked for later comes after it: it holds on every node when it returns, without a
- * cache that would have to be told. Users, and owners and grants of schemas, are in the catalog
- * group, which brings two limits. The other groups know no users, so the node that passes a command
- * on says whether its user is a superuser; its copy of the catalog may be a moment behind, and on a
- * node that is cut off it stays so. And CREATE SEQUENCE needs a privilege on the schema, for which
- * the node reads the catalog before it passes that on: it knows of every REVOKE that had returned
- * by then, and of none that comes in between.
+ * <ul>
+ *   <li>The node that proposes a command states who the user is and whether that is a superuser.
+ *       Sequencer groups trust this; the catalog checks it again. The node's copy of the catalog
+ *       may lag, and stays stale while the node is partitioned.
+ *   <li>For CREATE SEQUENCE, the node reads the catalog to check the privilege on the schema. It
+ *       sees every REVOKE that returned before the read, but none between the read and the commit.
+ * </ul>
  *
- * <p>{@code currval} is checked only when its text is used for the first time, and {@code lastval}
- * never: the driver answers both, and to ask each time would cost a round trip for a number that
- * the client has already.
+ * <p>{@code currval} is checked only when its statement is first compiled, and {@code lastval}
+ * never. The driver answers both, and a check would cost a round trip for a number that the client
+ * already has.
  */
 @NullMarked
 package io.nextval.server.state.access;

@@ -1,15 +1,14 @@
 /**
- * The accounts that sequences keep of their numbers: who drew which one when, under which key, and
- * what became of it.
+ * The ledger of a sequence WITH ACCOUNTS: who drew each number, when, with which idempotency key,
+ * and whether it was settled or voided.
  *
- * <p>{@link io.nextval.server.state.accounts.Accounts} has those of one sequence, in the order in
- * which they were drawn, and {@link io.nextval.server.state.accounts.AccountBook} what all
- * sequences of a group have in common. There may be millions, so they are packed, about ten bytes
- * and the texts for each number, and unpacked by pages while they change.
+ * <p>{@link Accounts} holds the accounts of one sequence in the order of drawing, and {@link
+ * AccountBook} what the sequences of a group share. There may be millions, so pages are packed to
+ * about ten bytes per number plus its strings, and unpacked only while they change.
  *
- * <p>What is dangerous: readers and snapshots have pages on other threads while the log goes on, so
- * a page that anybody else may have is copied before it changes. Whether a page is packed is for
- * each node to say; its bytes in a snapshot are the same in both cases.
+ * <p>Readers and snapshots use pages on other threads, so a shared page is copied before it
+ * changes. Each node decides for itself which pages are packed; a page has the same bytes in a
+ * snapshot either way.
  */
 @NullMarked
 package io.nextval.server.state.accounts;

@@ -1,12 +1,12 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.CreateSchemaCommand;
+import io.nextval.server.command.CreateUserCommand;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.command.SetMonitor;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
-import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SlotRuns;
@@ -82,41 +82,16 @@ public final class Catalog {
      * The caller as the catalog knows it, which is better than what the node believed that passed
      * the command on; null for a user that was dropped.
      */
-    public @Nullable Caller caller(Command.As as) {
+    public @Nullable Caller caller(AsUserCommand as) {
         UserInfo user = users.byId(as.userId());
         return user == null ? null : new Caller(user.id(), user.superuser());
     }
 
-    public Answer execute(Command.Ticketed command, Caller caller, long nowMillis) {
-        if (command instanceof Command.CreateSchema create) {
-            return createSchema(create, caller);
-        } else if (command instanceof Command.BeginTask begin) {
-            return tasks.begin(begin.task(), caller, nowMillis);
-        } else if (command instanceof Command.GrantOnSchema grant) {
-            GrantChange change =
-                    new GrantChange(grant.revoke(), grant.privileges(), grant.userIds());
-            return grant(List.of(grant.schema()), change, caller);
-        } else if (command instanceof Command.GrantOnSchemas grant) {
-            return grant(grant.schemas(), grant.change(), caller);
-        } else if (command instanceof Command.CreateUser create) {
-            return users.create(create, caller, roomBytes());
-        } else if (command instanceof Command.AlterUser alter) {
-            return users.alter(alter, caller);
-        } else if (command instanceof SetMonitor set) {
-            return users.setMonitor(set.names(), set.member(), caller);
-        } else if (command instanceof Command.DropUser drop) {
-            return users.drop(drop, caller, schemas.list());
-        } else if (command instanceof Command.RemoveNode remove) {
-            return nodes.remove(remove.node(), caller);
-        } else if (command instanceof Command.SetReplicas set) {
-            return nodes.setReplicas(set.replicas(), caller);
-        } else if (command instanceof Command.ExpectHost expect) {
-            return nodes.expect(expect.host(), caller);
-        }
-        throw new BrokenStateException("no way to apply " + command.getClass().getName());
+    public Answer createUser(CreateUserCommand command, Caller caller) {
+        return users.create(command, caller, roomBytes());
     }
 
-    private Answer createSchema(Command.CreateSchema command, Caller caller) {
+    public Answer createSchema(CreateSchemaCommand command, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.denied("database " + DATABASE);
         }
@@ -129,7 +104,7 @@ public final class Catalog {
      * On all of the schemas or on none. Those on which the caller has privileges without being the
      * owner are passed over, with a warning.
      */
-    private Answer grant(List<String> names, GrantChange change, Caller caller) {
+    public Answer grant(List<String> names, GrantChange change, Caller caller) {
         List<SchemaInfo> found = new ArrayList<>();
         for (String name : names) {
             if (tasks.concerns(name)) {

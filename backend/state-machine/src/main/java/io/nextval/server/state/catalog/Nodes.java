@@ -1,8 +1,8 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.StateLimits;
@@ -47,22 +47,8 @@ public final class Nodes {
     /** A value of {@link Replicas}. */
     private volatile int replicas = Replicas.UNSET;
 
-    /** What a node says of itself, or the catalog's leader of one; null for any other command. */
-    public @Nullable Answer apply(Command command) {
-        if (command instanceof Command.RecordNode record) {
-            return record(record.node());
-        } else if (command instanceof Command.AdmitNode admit) {
-            return admit(admit.node(), admit.zone());
-        } else if (command instanceof Command.StartNode start) {
-            return start(start);
-        } else if (command instanceof Command.ForgetNode forget) {
-            return forget(forget.node(), forget.incarnation());
-        }
-        return null;
-    }
-
     /** Takes in one of the cluster's first nodes, or the new addresses of any. */
-    Answer record(NodeRecord node) {
+    public Answer record(NodeRecord node) {
         KnownNode known = byId.get(node.id());
         Answer refusal = refusal(node.id(), node.incarnation(), known);
         if (refusal == null) {
@@ -73,7 +59,7 @@ public final class Nodes {
     }
 
     /** Takes in a node that joined the cluster, or its new addresses and zone. */
-    Answer admit(NodeRecord node, String zone) {
+    public Answer admit(NodeRecord node, String zone) {
         KnownNode known = byId.get(node.id());
         Answer refusal = refusal(node.id(), node.incarnation(), known);
         if (refusal == null) {
@@ -98,7 +84,7 @@ public final class Nodes {
                 : NodeRefusals.otherIncarnation(id);
     }
 
-    Answer start(Command.StartNode start) {
+    public Answer start(StartNodeCommand start) {
         KnownNode known = byId.get(start.node());
         Answer refusal = refusal(start.node(), start.incarnation(), known);
         if (refusal != null) {
@@ -116,7 +102,7 @@ public final class Nodes {
         return Answers.DONE;
     }
 
-    Answer remove(String id, Caller caller) {
+    public Answer remove(String id, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
         }
@@ -140,7 +126,7 @@ public final class Nodes {
     }
 
     /** Changes nothing if the id has another data directory meanwhile. */
-    Answer forget(String id, UUID incarnation) {
+    public Answer forget(String id, UUID incarnation) {
         KnownNode known = byId.get(id);
         if (known == null || !known.record().incarnation().equals(incarnation)) {
             return Answers.unchanged("node \"" + id + "\" is not known with this data folder");
@@ -165,7 +151,7 @@ public final class Nodes {
         return new KnownNode(node, false, "", false, 0);
     }
 
-    Answer setReplicas(int number, Caller caller) {
+    public Answer setReplicas(int number, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
         } else if (!Replicas.isValid(number)) {
@@ -175,7 +161,7 @@ public final class Nodes {
         return Answers.DONE;
     }
 
-    Answer expect(String host, Caller caller) {
+    public Answer expect(String host, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
         }

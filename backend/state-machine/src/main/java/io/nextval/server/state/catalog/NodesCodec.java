@@ -1,6 +1,5 @@
 package io.nextval.server.state.catalog;
 
-import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.state.StateLimits;
@@ -62,7 +61,7 @@ final class NodesCodec {
         int removed = in.readCount(StateLimits.REMOVED_NODES_MAX, 17, "removed node count");
         for (int i = 0; i < removed; i++) {
             UUID incarnation = in.readUuid("incarnation");
-            String id = in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, Command.NODE_ID);
+            String id = in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node id");
             in.require(
                     !nodes.removed().containsKey(incarnation),
                     "removed node \"" + id + "\" is there twice,");
@@ -71,7 +70,7 @@ final class NodesCodec {
         nodes.publishRemoved();
         int expected = in.readCount(StateLimits.EXPECTED_HOSTS_MAX, 1, "expected host count");
         for (int i = 1; i <= expected; i++) {
-            nodes.expected().add(in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, Command.HOST));
+            nodes.expected().add(in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "host"));
             in.require(nodes.expected().list().size() == i, "an expected host is there twice,");
         }
     }

@@ -79,7 +79,7 @@ public final class TaskQueue {
     }
 
     /** Queues a task whose outcome goes with its ticket. */
-    Answer begin(Task task, Caller caller, long nowMillis) {
+    public Answer begin(Task task, Caller caller, long nowMillis) {
         if (bytes >= bytesMax
                 || open.size() >= StateLimits.OPEN_TASKS_MAX
                 || open.size() + outcomes.size() >= StateLimits.TASK_OUTCOMES_MAX) {

@@ -1,36 +1,28 @@
 /**
- * What the whole cluster agrees on: nodes, the slot map, schemas and tasks. Only group 0 has any.
+ * The state of group 0, the {@link Catalog}: nodes, the slot map, schemas and tasks. Other threads
+ * read it through immutable lists.
  *
- * <p>Commands come in by {@link io.nextval.server.state.catalog.Catalog}. A task is a statement
- * that concerns several groups, such as DROP SCHEMA. The {@link
- * io.nextval.server.state.catalog.TaskQueue} gives one after the other its turn; a node asks the
- * groups what they find, the catalog decides on that by {@link
- * io.nextval.server.state.catalog.Verdict}, the groups carry it out, and then the client is told
- * the outcome.
- *
- * <p>What is dangerous: each step may be proposed again, by another node, at any later time, so
- * each is ignored unless the task waits for just that one. A decision is never made twice. Schemas
- * and tasks have numbers that are never used again, for groups remember them. What is read here by
- * other threads is published as immutable lists.
- *
- * <p><b>The way of a task</b>, all or nothing, in five entries one after the other:
+ * <p>A task is a cross-group transaction, such as DROP SCHEMA. The {@link TaskQueue} runs one at a
+ * time, as a two-phase commit in five steps:
  *
  * <ol>
- *   <li>BeginTask, in the catalog's log, queues it under the client's ticket.
- *   <li>PrepareTask, in each group's, locks the names, and says what there is of them.
- *   <li>DecideTask, in the catalog's, decides once and for all.
- *   <li>FinishTask, in each group's, carries it out, or does not, and unlocks.
- *   <li>CompleteTask, in the catalog's, records the outcome; the client is answered.
+ *   <li>BeginTask, in the catalog's log, queues it under the client's request id.
+ *   <li>PrepareTask, in each group's log, locks the names and reports what exists.
+ *   <li>DecideTask, in the catalog's log, commits or aborts it, by {@link Verdict}.
+ *   <li>FinishTask, in each group's log, applies the decision and releases the locks.
+ *   <li>CompleteTask, in the catalog's log, records the outcome, and the client is answered.
  * </ol>
  *
- * <p>All that must survive is in the logs: the catalog's leader only asks for the next step. Tasks
- * have their turns in the order of their numbers, so a group needs to remember only the last one
- * that it finished. A lock covers names, not only sequences, so that "does not exist" stays true
- * until the end as well; draws pass the lock of GRANT and REVOKE, which do not change what there is
- * to draw. Locks do not end by time: while the catalog has no majority they stay, and what they
- * cover waits. Each group says for how much longer its blocks of CACHE are valid, and the catalog
- * holds the outcome for the longest of these times after its decision, so the log times of two
- * groups are never compared.
+ * <p>All durable state is in the logs; the catalog's leader only proposes the next step. Any node
+ * may repeat a step at any later time, so a step is ignored unless the task is waiting for exactly
+ * that one, and a decision is never made twice. Ids of schemas and tasks are never reused. Tasks
+ * run in the order of their ids, so a group remembers only the last one that it finished.
+ *
+ * <p>A lock covers a name even if no sequence has it, so "does not exist" also stays true until the
+ * end. Draws pass the locks of GRANT and REVOKE. Locks never time out: while the catalog has no
+ * quorum, whatever they cover waits. Each group reports how much longer its CACHE leases last, and
+ * the catalog holds the outcome for the longest of these durations after its decision. The log
+ * times of two groups are never compared.
  */
 @NullMarked
 package io.nextval.server.state.catalog;

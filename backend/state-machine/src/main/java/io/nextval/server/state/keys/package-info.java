@@ -1,10 +1,8 @@
 /**
- * Which key got which number: millions of small entries, from which nobody ever waits.
+ * The idempotency keys of a group, each with its number.
  *
- * <p>{@link io.nextval.server.state.keys.Keys} answers the sequences, {@link
- * io.nextval.server.state.keys.KeyTable} holds the entries in pages that grow, shrink and are
- * copied one at a time. What is dangerous is what is dangerous in all of the replicated state, see
- * {@link io.nextval.server.state}.
+ * <p>{@link Keys} serves the sequences. {@link KeyTable} holds millions of small entries in pages
+ * that grow, shrink and are copied one at a time, so that no command pauses for the whole table.
  */
 @NullMarked
 package io.nextval.server.state.keys;

@@ -1,8 +1,9 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.Command;
-import io.nextval.server.command.RestoreAccounts;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
@@ -88,7 +89,7 @@ public final class AccountCommands {
     /**
      * Settles numbers or makes them void, all of them or none; answers how many were still open.
      */
-    public Answer end(Command.EndNumbers command, Caller caller) {
+    public Answer end(EndNumbersCommand command, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -190,7 +191,7 @@ public final class AccountCommands {
     }
 
     /** Forgets the accounts of all numbers up to one; answers how many there were. */
-    public Answer forget(Command.ForgetNumbers command, Caller caller) {
+    public Answer forget(ForgetNumbersCommand command, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {
@@ -216,7 +217,7 @@ public final class AccountCommands {
     }
 
     /** Adds accounts of a backup, or the numbers that an application has stored. */
-    public Answer add(RestoreAccounts command, Caller caller, long nowMillis) {
+    public Answer add(RestoreAccountsCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         return table.change(
                 name,

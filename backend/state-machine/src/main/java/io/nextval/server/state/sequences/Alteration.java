@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record Alteration(
         SequenceDefinition definition, long lastValue, boolean isCalled, @Nullable String problem) {
 
-    static Alteration of(Sequence sequence, Command.AlterSequence command) {
+    static Alteration of(Sequence sequence, AlterSequenceCommand command) {
         SequenceDefinition definition = merge(sequence.definition(), command.options());
         long lastValue = sequence.lastValue();
         boolean isCalled = sequence.isCalled();

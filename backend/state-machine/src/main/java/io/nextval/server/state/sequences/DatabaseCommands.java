@@ -1,7 +1,12 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.NoticeText;
@@ -17,7 +22,7 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * What applications ask for their database, see {@link Command.ForDatabase}: with applications of
+ * What applications ask for their database, see {@link ForDatabaseCommand}: with applications of
  * other databases there, a sequence is not dropped, does not go back, and is not made anew. Whoever
  * asks is told so by a notice, since the tools that create schemas would stop at an error. All else
  * is done by {@link SequenceCommands}, refusals too. The applying thread only.
@@ -36,7 +41,7 @@ public final class DatabaseCommands {
     }
 
     /** Notes that a database draws from a sequence; whoever may draw may say so. */
-    public Answer use(Command.UseSequence command, Caller caller, long nowMillis) {
+    public Answer use(UseSequenceCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -57,23 +62,23 @@ public final class DatabaseCommands {
         table.databases().add(name, database, drawn, nowMillis, bytesMax);
     }
 
-    public Answer execute(Command.ForDatabase asked, Caller caller, long nowMillis) {
+    public Answer execute(ForDatabaseCommand asked, Caller caller, long nowMillis) {
         String database = asked.database();
-        if (asked.command() instanceof Command.CreateSequence create) {
+        if (asked.command() instanceof CreateSequenceCommand create) {
             return create(create, database, caller, nowMillis);
-        } else if (asked.command() instanceof Command.AlterSequence alter) {
+        } else if (asked.command() instanceof AlterSequenceCommand alter) {
             return alter(alter, database, caller, nowMillis);
-        } else if (asked.command() instanceof Command.SetValue set) {
+        } else if (asked.command() instanceof SetValueCommand set) {
             return set(set, database, caller, nowMillis);
         }
-        return drop((Command.DropSequence) asked.command(), database, caller, nowMillis);
+        return drop((DropSequenceCommand) asked.command(), database, caller, nowMillis);
     }
 
     /**
      * Creates the sequence; if it is there with this definition, the application has what it wants.
      */
     private Answer create(
-            Command.CreateSequence create, String database, Caller caller, long nowMillis) {
+            CreateSequenceCommand create, String database, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(create.schema(), create.name());
         Sequence there = available(create.schema(), create.name());
         String others = there == null ? null : others(there, database, nowMillis);
@@ -85,7 +90,7 @@ public final class DatabaseCommands {
                 commands.create(
                         others == null
                                 ? create
-                                : new Command.CreateSequence(
+                                : new CreateSequenceCommand(
                                         create.ticket(),
                                         create.schema(),
                                         create.name(),
@@ -106,7 +111,7 @@ public final class DatabaseCommands {
     }
 
     private Answer alter(
-            Command.AlterSequence alter, String database, Caller caller, long nowMillis) {
+            AlterSequenceCommand alter, String database, Caller caller, long nowMillis) {
         Sequence sequence = available(alter.schema(), alter.name());
         if (sequence != null && caller.owns(sequence.access())) {
             Alteration to = Alteration.of(sequence, alter);
@@ -123,7 +128,7 @@ public final class DatabaseCommands {
     }
 
     /** Answers without the value, as a command. */
-    private Answer set(Command.SetValue set, String database, Caller caller, long nowMillis) {
+    private Answer set(SetValueCommand set, String database, Caller caller, long nowMillis) {
         Sequence sequence = available(set.schema(), set.name());
         if (sequence != null && caller.may(Privileges.UPDATE, sequence.access())) {
             SequenceDefinition now = sequence.definition();
@@ -147,7 +152,7 @@ public final class DatabaseCommands {
         return answer instanceof Answer.Granted ? Answers.DONE : answer;
     }
 
-    private Answer drop(Command.DropSequence drop, String database, Caller caller, long nowMillis) {
+    private Answer drop(DropSequenceCommand drop, String database, Caller caller, long nowMillis) {
         Sequence sequence = available(drop.schema(), drop.name());
         if (sequence != null && caller.owns(sequence.access())) {
             String others = others(sequence, database, nowMillis);

@@ -1,6 +1,5 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.BlockLeases;
 import io.nextval.server.state.SequenceName;
@@ -60,7 +59,7 @@ final class DatabasesCodec {
         Set<String> labels = new HashSet<>();
         long before = 0;
         for (int i = 0; i < count; i++) {
-            String database = in.readText(CommandLimits.NAME_BYTES_MAX, Command.DATABASE);
+            String database = in.readText(CommandLimits.NAME_BYTES_MAX, "database");
             long seen = in.readUpTo(logTimeMillis, "when a database was seen");
             in.require(labels.add(database) && seen >= before, "databases out of order");
             before = seen;

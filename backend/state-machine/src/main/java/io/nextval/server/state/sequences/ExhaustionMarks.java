@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The sequences that passed a mark on the way to their end by the latest entry, for the node that
- * tells people of it. No part of the replicated state: only what an entry does is noted, so that
- * nobody hears of it again after a restart. The applying thread only.
+ * The sequences that the latest entry moved past a warning threshold of exhaustion, for the leader
+ * to log. Not part of the replicated state: only crossings are recorded, so a restart repeats no
+ * warning. The applying thread only.
  */
 public final class ExhaustionMarks {
-    /** There may be as many in an entry as it has commands. */
+    /** Without a limit, an entry could record as many as it has commands. */
     private static final int NOTED_MAX = 16;
 
     private final List<SequenceInfo> noted = new ArrayList<>();
 
-    /** Notes a sequence that a command has moved, if it passed a mark by that. */
+    /** Records a sequence that a command has moved, if it crossed a threshold. */
     void moved(Sequence sequence, int markBefore, long nowMillis) {
         if (NumbersLeft.markPassed(sequence.definition(), sequence.lastValue()) > markBefore
                 && noted.size() < NOTED_MAX) {
@@ -25,7 +25,7 @@ public final class ExhaustionMarks {
         }
     }
 
-    /** Forgets those of the entry before. */
+    /** Clears what the previous entry recorded. */
     public void forget() {
         if (!noted.isEmpty()) {
             noted.clear();

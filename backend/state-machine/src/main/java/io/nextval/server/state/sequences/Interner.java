@@ -1,17 +1,17 @@
 package io.nextval.server.state.sequences;
 
 /**
- * Gives equal values as one object. Most sequences have the schema, the definition and the owner of
- * many others, and each entry of the log brings all three anew: with a million sequences that would
- * be a third of the state's memory. Belongs to {@link SequenceTable}.
+ * Makes equal values share one object. Most sequences have the same schema, definition and owner as
+ * many others, but each log entry decodes new copies. With a million sequences, those would take a
+ * third of the memory of the state. Owned by {@link SequenceTable}.
  */
 final class Interner {
     private static final int KNOWN = 256;
 
-    /** The last value of each hash; one that is not there any more is only kept twice. */
+    /** The latest value for each hash. A collision only costs a second copy. */
     private final Object[] known = new Object[KNOWN];
 
-    /** An equal, immutable value. */
+    /** Returns an equal value, shared if possible. The value must be immutable. */
     @SuppressWarnings("unchecked") // equal values of our records and of strings have one class
     <T> T of(T value) {
         int hash = value.hashCode();

@@ -1,6 +1,7 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
@@ -34,7 +35,7 @@ public final class KeyCommands {
     /**
      * The number of a key: the one that it got in this history of the sequence, or else the next.
      */
-    public Answer numberFor(Command.NumberFor command, long nowMillis) {
+    public Answer numberFor(NumberForCommand command, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -100,7 +101,7 @@ public final class KeyCommands {
      * number the sequence is still to issue is left out, with a warning: it was drawn while the
      * dump was written, beyond the margin.
      */
-    public Answer addKeys(Command.AddKeys command, Caller caller, long nowMillis) {
+    public Answer addKeys(AddKeysCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {

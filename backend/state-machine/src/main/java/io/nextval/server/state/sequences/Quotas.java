@@ -1,6 +1,6 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.SetQuota;
+import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.Quota;
@@ -28,7 +28,7 @@ final class Quotas {
 
     private Quotas() {}
 
-    static Answer set(SequenceTable table, SetQuota command, Caller caller) {
+    static Answer set(SequenceTable table, SetQuotaCommand command, Caller caller) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
                 sequence -> {

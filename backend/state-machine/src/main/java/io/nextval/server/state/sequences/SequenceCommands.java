@@ -1,9 +1,18 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Advance;
-import io.nextval.server.command.Command;
+import io.nextval.server.command.AdvanceCommand;
+import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.command.SetQuota;
+import io.nextval.server.command.ReserveCommand;
+import io.nextval.server.command.SetQuotaCommand;
+import io.nextval.server.command.SetSequenceOwnerCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BlockLeases;
@@ -49,7 +58,7 @@ public final class SequenceCommands {
         this.locks = locks;
     }
 
-    public Answer next(Command.Next command, Caller caller, long nowMillis) {
+    public Answer next(NextCommand command, Caller caller, long nowMillis) {
         long id = command.sequenceId();
         if (!table.owns(Slots.ofId(id))) {
             return Answers.MOVED;
@@ -63,7 +72,7 @@ public final class SequenceCommands {
                 : draw(sequence, command.count(), command.atomic(), caller, nowMillis, null);
     }
 
-    public Answer nextByName(Command.NextByName command, Caller caller, long nowMillis) {
+    public Answer nextByName(NextByNameCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -107,7 +116,7 @@ public final class SequenceCommands {
         table.exhaustionMarks().moved(sequence, markBefore, nowMillis);
     }
 
-    public Answer reserve(Command.Reserve command, Caller caller, long nowMillis) {
+    public Answer reserve(ReserveCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToReserve(name);
         if (answer != null) {
@@ -129,7 +138,7 @@ public final class SequenceCommands {
     }
 
     /** Held back if drivers may have reserved values of the sequence that had the name before. */
-    public Answer create(Command.CreateSequence command, Caller caller, long nowMillis) {
+    public Answer create(CreateSequenceCommand command, Caller caller, long nowMillis) {
         int slot = Slots.of(command.schema(), command.name());
         if (!table.owns(slot)) {
             return Answers.MOVED;
@@ -175,7 +184,7 @@ public final class SequenceCommands {
                 blockUntil, nowMillis, notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
     }
 
-    public Answer drop(Command.DropSequence command, Caller caller, long nowMillis) {
+    public Answer drop(DropSequenceCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {
@@ -206,7 +215,7 @@ public final class SequenceCommands {
                 : null;
     }
 
-    public Answer alter(Command.AlterSequence command, Caller caller, long nowMillis) {
+    public Answer alter(AlterSequenceCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {
@@ -296,7 +305,7 @@ public final class SequenceCommands {
         return table.stamped() && accounts != null && accounts.last() != null;
     }
 
-    public Answer setValue(Command.SetValue command, Caller caller, long nowMillis) {
+    public Answer setValue(SetValueCommand command, Caller caller, long nowMillis) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
                 sequence ->
@@ -328,7 +337,7 @@ public final class SequenceCommands {
     }
 
     /** Answers with the last value afterwards, or with none if nothing was drawn or skipped yet. */
-    public Answer advance(Advance command, Caller caller, long nowMillis) {
+    public Answer advance(AdvanceCommand command, Caller caller, long nowMillis) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
                 sequence ->
@@ -379,11 +388,11 @@ public final class SequenceCommands {
         return sequence.set(value, called);
     }
 
-    public Answer setQuota(SetQuota command, Caller caller) {
+    public Answer setQuota(SetQuotaCommand command, Caller caller) {
         return Quotas.set(table, command, caller);
     }
 
-    public Answer comment(Command.CommentSequence command, Caller caller) {
+    public Answer comment(CommentSequenceCommand command, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {
@@ -405,7 +414,7 @@ public final class SequenceCommands {
     }
 
     /** A REVOKE is held; a GRANT takes nothing from anybody. */
-    public Answer grant(Command.GrantOnSequence command, Caller caller, long nowMillis) {
+    public Answer grant(GrantOnSequenceCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {
@@ -441,7 +450,7 @@ public final class SequenceCommands {
                 : Answers.DONE;
     }
 
-    public Answer setOwner(Command.SetSequenceOwner command, Caller caller, long nowMillis) {
+    public Answer setOwner(SetSequenceOwnerCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {

@@ -1,9 +1,11 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.Command;
+import io.nextval.server.command.CreateStepCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.NewSequence;
+import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
 import io.nextval.server.state.Answer;
@@ -33,7 +35,7 @@ public final class TaskSteps {
         this.locks = locks;
     }
 
-    public Answer prepare(Command.PrepareTask command, long nowMillis) {
+    public Answer prepare(PrepareTaskCommand command, long nowMillis) {
         Answer refusal = refusal(command.task(), command.sequences());
         if (refusal != null) {
             return refusal;
@@ -81,13 +83,13 @@ public final class TaskSteps {
     }
 
     /** One of the two steps in which sequences are created together. */
-    public Answer create(Command.CreateStep command, long nowMillis) {
+    public Answer create(CreateStepCommand command, long nowMillis) {
         Creations creations = new Creations(table, command.owner(), nowMillis);
         if (command.finish()) {
             if (command.task() > locks.finishedTask() && locks.task() == command.task()) {
                 creations.make(command.sequences());
             }
-            return finish(new Command.FinishTask(command.task(), false), nowMillis);
+            return finish(new FinishTaskCommand(command.task(), false), nowMillis);
         }
         List<Target> named = command.sequences().stream().map(NewSequence::target).toList();
         Answer refusal = refusal(command.task(), named);
@@ -178,7 +180,7 @@ public final class TaskSteps {
         return new Finding(names.size(), first, List.of(), held);
     }
 
-    public Answer finish(Command.FinishTask command, long nowMillis) {
+    public Answer finish(FinishTaskCommand command, long nowMillis) {
         if (command.task() <= locks.finishedTask()) {
             return Answers.DONE;
         }

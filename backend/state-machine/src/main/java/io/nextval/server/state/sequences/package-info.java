@@ -1,18 +1,15 @@
 /**
- * The sequences of a group: numbers, definitions, blocks of CACHE, and locks.
+ * The sequences of a group: positions, definitions, CACHE leases and locks.
  *
- * <p>Commands on one sequence come in by {@link
- * io.nextval.server.state.sequences.SequenceCommands}, those of applications that share it with
- * other databases by {@link io.nextval.server.state.sequences.DatabaseCommands}, and a group's part
- * of a task that concerns several groups by {@link io.nextval.server.state.sequences.TaskSteps}.
- * Out go numbers, refusals in PostgreSQL's words, or that the slot has moved or that a lock is in
- * the way.
+ * <p>{@link SequenceCommands} applies commands on one sequence, {@link DatabaseCommands} those of
+ * applications that share a sequence between databases, and {@link TaskSteps} the group's part of a
+ * cross-group transaction. An answer is a range of numbers, an error in PostgreSQL's wording, or
+ * the news that the slot has moved or is locked.
  *
- * <p>What is dangerous: a number must never be given out twice. Drivers hand out reserved blocks by
- * themselves, so whatever changes a sequence is told to its client only when no block of before can
- * be good any more, also if the sequence was dropped and made again. An id names one incarnation of
- * a sequence for ever. Additions of 64-bit values can overflow at both ends of a range; {@link
- * io.nextval.server.state.sequences.Sequence} counts steps instead.
+ * <p>A number must never be issued twice. Drivers issue leased blocks on their own, so a change to
+ * a sequence is acknowledged only after all earlier leases have expired, even if the sequence was
+ * dropped and recreated. An id identifies one incarnation of a sequence for ever. 64-bit additions
+ * can overflow at both ends of a range, so {@link Sequence} counts steps instead.
  */
 @NullMarked
 package io.nextval.server.state.sequences;

@@ -99,10 +99,9 @@ public final class SnapshotReader {
                 + SnapshotFormat.VERSION
                 + "), so "
                 + (older
-                        ? "a build before the first release wrote it: use that build with this data"
-                                + " folder, or create its sequences in a new cluster, each with"
+                        ? "a build before the first release wrote it: use that build with this data directory, or create its sequences in a new cluster, each with"
                                 + " START beyond its last value"
-                        : "a newer version of Nextval wrote it: use that one with this data folder");
+                        : "a newer version of Nextval wrote it: use that version with this data directory");
     }
 
     private static SnapshotFormatException failure(String problem) {

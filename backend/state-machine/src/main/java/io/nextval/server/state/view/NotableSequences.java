@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * The sequences of a group that people look for.
+ * The busiest sequences of a group, and those closest to exhaustion, for monitoring.
  *
- * @param busiest those from which most numbers were drawn in the last hour, the busiest first; none
- *     without draws
- * @param fullest those of which most is used, the fullest first; none that cycles or is unused
+ * @param busiest by numbers drawn in the last hour, descending; none without draws
+ * @param fullest by the share of the range that is used, descending; none that cycles or is unused
  */
 public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fullest) {
-    /** How many there are of each at most. */
+    /** The maximum length of each list. */
     public static final int MAX = 10;
 
     public static final NotableSequences NONE = new NotableSequences(List.of(), List.of());
 
-    /** The first of several groups together. */
+    /** Merges the lists of several groups. */
     public static NotableSequences of(List<NotableSequences> groups) {
         Search search = new Search();
         for (NotableSequences group : groups) {
@@ -28,7 +27,7 @@ public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fu
         return search.found();
     }
 
-    /** Takes all sequences one after the other, and keeps the first. One thread at a time. */
+    /** Scans sequences and keeps the top ones. One thread at a time. */
     public static final class Search {
         private final Best busiest = new Best();
         private final Best fullest = new Best();
@@ -51,10 +50,10 @@ public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fu
         }
     }
 
-    /** One that was found, and how far it stands out. */
+    /** A sequence and the value by which it is ranked. */
     private record Found(double measure, SequenceInfo info) {}
 
-    /** The first so far. */
+    /** The top sequences so far. */
     private static final class Best {
         private static final Comparator<Found> FIRST =
                 Comparator.comparingDouble(Found::measure)

@@ -7,16 +7,19 @@ import io.nextval.server.state.Quota;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a sequence holds besides its position.
+ * How many idempotency keys and accounts a sequence holds.
  *
- * @param keys how many idempotency keys; expired ones count until the sweep has removed them
- * @param accounts how many accounts; a skipped range is one
- * @param forgotten the last number whose account was forgotten, null if none was
+ * @param keys includes expired keys until the sweep removes them
+ * @param accounts a skipped range counts as one
+ * @param forgotten the last number whose account was forgotten; null if there is none
  */
 public record SequenceUsage(long keys, long accounts, @Nullable Long forgotten, Quota quota) {
     public static final SequenceUsage NONE = new SequenceUsage(0, 0, null, Quota.DEFAULTS);
 
-    /** The warning that a statement has forgotten so much of {@code what}; null if nothing. */
+    /**
+     * The warning that a statement deleted keys or accounts of {@code what}; null if it deleted
+     * none.
+     */
     public static @Nullable NoticeText loss(String what, long keys, long accounts) {
         if (keys == 0 && accounts == 0) {
             return null;

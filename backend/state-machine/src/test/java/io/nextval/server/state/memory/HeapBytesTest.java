@@ -14,7 +14,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.Privileges;
+import io.nextval.server.command.RememberDropsCommand;
+import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
@@ -49,7 +55,7 @@ class HeapBytesTest {
 
     @Test
     void sequencesThatShareNothing() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         assertCounted(
                 30_000,
                 NOISE_BYTES,
@@ -61,16 +67,16 @@ class HeapBytesTest {
                                     name,
                                     Requests.bounded(i, 1, 0, Long.MAX_VALUE, false)));
                     apply(next(ticket(), name, 1));
-                    apply(new Command.CommentSequence(ticket(), "public", name, "€" + text(30)));
+                    apply(new CommentSequenceCommand(ticket(), "public", name, "€" + text(30)));
                     apply(
-                            new Command.GrantOnSequence(
+                            new GrantOnSequenceCommand(
                                     ticket(),
                                     "public",
                                     name,
                                     false,
                                     Privileges.USAGE,
                                     List.of(1L, 2L, 3L)));
-                    apply(new Command.UseSequence(ticket(), "public", name, "database"));
+                    apply(new UseSequenceCommand(ticket(), "public", name, "database"));
                 });
     }
 
@@ -101,14 +107,14 @@ class HeapBytesTest {
                     // One character outside Latin-1 doubles the size of an unpacked text.
                     apply(numberFor("s", "€" + text(750)));
                     apply(
-                            new Command.EndNumbers(
+                            new EndNumbersCommand(
                                     ticket(), "public", "s", List.of(i + 1L), "€" + text(750)));
                 });
     }
 
     @Test
     void droppedNames() {
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         assertCounted(
                 30_000,
                 NOISE_BYTES,
@@ -159,7 +165,7 @@ class HeapBytesTest {
     }
 
     private static Command numberFor(String sequence, String key) {
-        return new Command.NumberFor(0, false, "public", sequence, key, false);
+        return new NumberForCommand(0, false, "public", sequence, key, false);
     }
 
     private String text(int bytes) {

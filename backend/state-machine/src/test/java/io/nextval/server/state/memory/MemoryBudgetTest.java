@@ -14,8 +14,14 @@ import static io.nextval.server.state.Requests.sqlStateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.EndNumbersCommand;
+import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.command.SetBudget;
+import io.nextval.server.command.RememberDropsCommand;
+import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
@@ -61,17 +67,17 @@ class MemoryBudgetTest {
     }
 
     private void budget(long dataBytes) {
-        one(state, new SetBudget(1, dataBytes, SIDE_BYTES, dataBytes));
+        one(state, new SetBudgetCommand(1, dataBytes, SIDE_BYTES, dataBytes));
     }
 
     private static Command numberFor(String sequence, String key) {
-        return new Command.NumberFor(0, false, "public", sequence, key, false);
+        return new NumberForCommand(0, false, "public", sequence, key, false);
     }
 
     private Answer end(long number, @Nullable String reason) {
         return one(
                 state,
-                new Command.EndNumbers(ticket(), "public", "invoices", List.of(number), reason));
+                new EndNumbersCommand(ticket(), "public", "invoices", List.of(number), reason));
     }
 
     @Test
@@ -83,8 +89,8 @@ class MemoryBudgetTest {
                         numberFor("invoices", "new"),
                         next(ticket(), "invoices", 1),
                         createSequence(ticket(), "other", plain()),
-                        new Command.CommentSequence(ticket(), "public", "plain", "text"),
-                        new Command.GrantOnSequence(
+                        new CommentSequenceCommand(ticket(), "public", "plain", "text"),
+                        new GrantOnSequenceCommand(
                                 ticket(), "public", "plain", false, Privileges.USAGE, List.of(7L)));
         for (Command command : growing) {
             Answer answer = one(state, command);
@@ -108,7 +114,7 @@ class MemoryBudgetTest {
                 .isInstanceOf(Answer.Granted.class);
         assertThat(end(1, null)).isInstanceOf(Answer.Granted.class);
         assertThat(end(2, "customer cancelled")).isInstanceOf(Answer.Granted.class);
-        assertThat(one(state, new Command.ForgetNumbers(ticket(), "public", "invoices", 2)))
+        assertThat(one(state, new ForgetNumbersCommand(ticket(), "public", "invoices", 2)))
                 .isInstanceOf(Answer.Granted.class);
         assertThat(one(state, dropSequence(ticket(), "invoices"))).isInstanceOf(Answer.Done.class);
         assertThat(state.memory().usage().bytes(Kind.ACCOUNTS)).isZero();
@@ -134,7 +140,7 @@ class MemoryBudgetTest {
 
     @Test
     void expiredKeysMakeRoomWithTheNextBudget() {
-        one(state, 100_000, new SetBudget(1, state.memory().dataBytes(), SIDE_BYTES, 0));
+        one(state, 100_000, new SetBudgetCommand(1, state.memory().dataBytes(), SIDE_BYTES, 0));
 
         assertThat(state.keyCount()).isZero();
         assertThat(one(state, numberFor("invoices", "new"))).isInstanceOf(Answer.Granted.class);
@@ -143,7 +149,7 @@ class MemoryBudgetTest {
     @Test
     void clientsAndDroppedNamesStayWithinTheirShares() {
         budget(1 << 20);
-        one(state, new Command.RememberDrops());
+        one(state, new RememberDropsCommand());
         for (int i = 0; i < 200; i++) {
             one(state, createSequence(ticket(), "s" + i, plain()));
             one(state, next(ticket(), "s" + i, 1));

@@ -1,0 +1,50 @@
+package io.nextval.server.command;
+
+import static io.nextval.server.command.CommandFields.readTicket;
+import static io.nextval.server.command.CommandFields.writeTicket;
+
+import io.nextval.wire.Ticket;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * Queues a cross-group transaction, and returns its id. The catalog keeps the outcome until the
+ * client acknowledges the request.
+ */
+public record BeginTaskCommand(Ticket ticket, Task task) implements Command.Ticketed {
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.BEGIN_TASK;
+    }
+
+    @Override
+    public Feature feature() {
+        return task instanceof Task.CreateSequences ? Feature.CREATIONS : Feature.BASE;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.CATALOG;
+    }
+
+    @Override
+    public boolean isLarge() {
+        return true;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        writeTicket(out, ticket);
+        TaskCodec.write(out, task);
+    }
+
+    static BeginTaskCommand read(ByteReader in) {
+        return new BeginTaskCommand(readTicket(in), TaskCodec.read(in));
+    }
+}

@@ -1,0 +1,85 @@
+package io.nextval.server.command;
+
+import static io.nextval.server.command.CommandFields.readSchema;
+import static io.nextval.server.command.CommandFields.readSequence;
+import static io.nextval.server.command.CommandFields.readTicket;
+import static io.nextval.server.command.CommandFields.writeName;
+import static io.nextval.server.command.CommandFields.writeTicket;
+
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.wire.Ticket;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * Creates a sequence whose options are resolved and checked.
+ *
+ * @param schemaId the incarnation of the schema that is meant; 0 is that of public
+ */
+public record CreateSequenceCommand(
+        Ticket ticket,
+        String schema,
+        String name,
+        SequenceDefinition definition,
+        boolean ifNotExists,
+        long schemaId)
+        implements Command.Ticketed, Command.OnSequence {
+
+    public CreateSequenceCommand {
+        Texts.checkSequence(schema, name);
+    }
+
+    @Override
+    public CommandTag tag() {
+        return schemaId == 0 ? CommandTag.CREATE_SEQUENCE : CommandTag.CREATE_SEQUENCE_IN;
+    }
+
+    @Override
+    public Feature feature() {
+        return definition.hasLaterOption() ? Feature.KEYS : Feature.BASE;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.SLOT_OWNER;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        writeTicket(out, ticket);
+        writeName(out, schema, name);
+        DefinitionCodec.write(out, definition);
+        out.writeBoolean(ifNotExists);
+        if (schemaId != 0) {
+            out.writeSigned(schemaId);
+        }
+    }
+
+    static CreateSequenceCommand read(ByteReader in) {
+        return new CreateSequenceCommand(
+                readTicket(in),
+                readSchema(in),
+                readSequence(in),
+                DefinitionCodec.read(in),
+                in.readBoolean("if not exists"),
+                0);
+    }
+
+    static CreateSequenceCommand readInSchema(ByteReader in) {
+        CreateSequenceCommand start = read(in);
+        long schemaId = in.readSigned("schema id");
+        in.require(schemaId != 0, "schema id 0 has a tag of its own,");
+        return new CreateSequenceCommand(
+                start.ticket,
+                start.schema,
+                start.name,
+                start.definition,
+                start.ifNotExists,
+                schemaId);
+    }
+}

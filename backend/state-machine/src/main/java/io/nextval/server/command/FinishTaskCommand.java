@@ -1,0 +1,48 @@
+package io.nextval.server.command;
+
+import static io.nextval.server.command.CommandFields.readTask;
+
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * The second phase of a cross-group transaction: if {@code commit}, drops what was locked or
+ * changes its grants. Releases the locks. Idempotent.
+ */
+public record FinishTaskCommand(long task, boolean commit) implements Command {
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.FINISH_TASK;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.BASE;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.SEQUENCER;
+    }
+
+    @Override
+    public boolean mayRewind() {
+        return true;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        out.writeSigned(task);
+        out.writeBoolean(commit);
+    }
+
+    static FinishTaskCommand read(ByteReader in) {
+        return new FinishTaskCommand(readTask(in), in.readBoolean("commit"));
+    }
+}

@@ -1,0 +1,35 @@
+package io.nextval.server.command;
+
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/** Makes a group record the last value of each dropped sequence, from this entry on. Idempotent. */
+public record RememberDropsCommand() implements Command {
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.REMEMBER_DROPS;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.MEMBERS;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.SEQUENCER;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {}
+
+    static RememberDropsCommand read(ByteReader in) {
+        return new RememberDropsCommand();
+    }
+}
