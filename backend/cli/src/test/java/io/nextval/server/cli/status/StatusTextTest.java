@@ -36,7 +36,7 @@ class StatusTextTest {
                         catalog  -      n1      n1 n2 n3          -  n4 48,211
                         1        4096   n1      n1 n2 n3     12,346  n4 48,211
 
-                        the cluster tolerates no more node failures
+                        the cluster cannot tolerate a node failure
 
                         not well: node n2 does not answer
                           node n2: look whether it runs\
