@@ -1,6 +1,6 @@
 package io.nextval.server.consensus.raft;
 
-import static io.nextval.server.consensus.raft.Feature.MEMBERS;
+import static io.nextval.server.command.Feature.MEMBERS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
