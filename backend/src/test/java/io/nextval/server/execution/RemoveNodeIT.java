@@ -68,7 +68,7 @@ class RemoveNodeIT {
                             () -> column(connection, "EXPLAIN ALTER CLUSTER REMOVE NODE n2").get(0),
                             "Node n2 does not answer, and is removed:"::equals);
             assertThat(refused(connection, "ALTER CLUSTER REMOVE NODE n3"))
-                    .contains("55000", "would have no majority without n3: n2 does not answer")
+                    .contains("55000", "would have no quorum without n3: n2 does not answer")
                     .contains("Start n2 again, or remove n2 first.");
 
             execute(connection, "ALTER CLUSTER REMOVE NODE n2");

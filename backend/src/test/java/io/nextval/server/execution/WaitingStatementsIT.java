@@ -94,7 +94,7 @@ class WaitingStatementsIT {
     @Test
     void refusesStatementsBeyondThoseThatMayWaitAndAnswersTheRest() {
         int limit = ServerLimits.STATEMENTS_WAITING.asInt();
-        assertRefusesTooMany(4 * limit, limit, i -> compile(LONG + i), "wait to be parsed");
+        assertRefusesTooMany(4 * limit, limit, i -> compile(LONG + i), "waiting to be parsed");
     }
 
     @Test
@@ -106,6 +106,7 @@ class WaitingStatementsIT {
     @Test
     void refusesQueriesBeyondThoseThatMayWaitForTheirPlans() {
         int limit = ServerLimits.QUERIES_WAITING.asInt();
-        assertRefusesTooMany(3 * limit, limit, i -> compile(WIDE + (i + 2)), "wait to be planned");
+        assertRefusesTooMany(
+                3 * limit, limit, i -> compile(WIDE + (i + 2)), "waiting to be planned");
     }
 }

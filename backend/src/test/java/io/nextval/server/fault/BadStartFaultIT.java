@@ -83,7 +83,7 @@ class BadStartFaultIT {
     void refusesToServeOthersWithoutALogin() {
         NodeAddress node = newNode("n1");
         List<String> open = with(node, "--listen", "0.0.0.0:" + node.clientPort());
-        assertRefused(node, open, BAD_USAGE, "--insecure true if that is meant");
+        assertRefused(node, open, BAD_USAGE, "--insecure true if this is intended");
     }
 
     @Test

@@ -192,7 +192,7 @@ class DataDirectoryFaultIT {
 
         assertThat(refusal.exitCode()).as(refusal.errors()).isEqualTo(BAD_DATA);
         assertThat(refusal.errors())
-                .contains("has lost node.properties", "load a dump into a new cluster")
+                .contains("has lost node.properties", "restore a backup into a new cluster")
                 .doesNotContain("add it again", "estore it");
     }
 
@@ -224,7 +224,7 @@ class DataDirectoryFaultIT {
 
         await("a warning")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> node.errors().contains("other users may look into"));
+                .until(() -> node.errors().contains("is accessible to other users"));
         assertThat(Files.getPosixFilePermissions(shared)).hasSize(7);
     }
 
@@ -278,7 +278,7 @@ class DataDirectoryFaultIT {
         cluster.restart(node);
 
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
-        assertThat(node.log()).contains("never written whole");
+        assertThat(node.log()).contains("partially written entry");
     }
 
     /** As an older version does that meets what a newer one wrote. */
@@ -326,7 +326,7 @@ class DataDirectoryFaultIT {
         }
         assertThat(leader.errors())
                 .contains("the log of group " + group + " cannot be written (File too large)")
-                .contains("free or repair the disk, then start this node again");
+                .contains("free space or repair the disk, then restart this node");
         assertSaidOnce(leader.errors(), "cannot be written");
         cluster.restart(leader);
         Verdicts.assertHeld(recorder);

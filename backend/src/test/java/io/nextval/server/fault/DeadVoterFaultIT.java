@@ -61,7 +61,7 @@ class DeadVoterFaultIT {
             recorder.fired("killed", "exit code " + second.kill());
             cluster.awaitLeaders();
             load.awaitAnswers(100);
-            awaitStatus(cluster, "tolerates no more node failures\n");
+            awaitStatus(cluster, "cannot tolerate a node failure\n");
 
             // Its log still says that it votes. It is needed at once, in place of the second.
             cluster.restart(first);

@@ -97,7 +97,7 @@ class DiskFaultIT {
             callers.assertWaitedAtMost(WAIT_MAX);
         }
         await().atMost(PATIENCE).until(() -> Health.of(sick).status() == 200);
-        assertThat(sick.errors()).containsOnlyOnce(OVERDUE).contains("the disk answers again");
+        assertThat(sick.errors()).containsOnlyOnce(OVERDUE).contains("the disk responds again");
     }
 
     @Test
@@ -263,7 +263,7 @@ class DiskFaultIT {
     private static void assertStopsForItsDisk(NodeProcess node) {
         assertThat(node.awaitExit(PATIENCE)).as(node.errors()).isEqualTo(EXIT_DATA);
         assertThat(node.errors())
-                .contains("cannot be written", "free or repair the disk")
+                .contains("cannot be written", "free space or repair the disk")
                 .doesNotContain("\tat ");
     }
 

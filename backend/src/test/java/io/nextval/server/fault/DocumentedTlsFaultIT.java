@@ -53,7 +53,7 @@ class DocumentedTlsFaultIT {
             String again = shell.output("again", client);
             assertThat(again).contains("already exists");
             String plain = client.replace("?tlsRootCert=ca.pem", "");
-            assertThat(shell.output("plain", plain)).contains("demands TLS");
+            assertThat(shell.output("plain", plain)).contains("requires TLS");
         } finally {
             server.descendants().forEach(ProcessHandle::destroyForcibly);
             server.destroyForcibly();

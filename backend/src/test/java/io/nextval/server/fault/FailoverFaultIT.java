@@ -88,7 +88,7 @@ class FailoverFaultIT {
                 .until(
                         () ->
                                 leader.errors()
-                                        .contains("connection to " + follower.id() + " is given"));
+                                        .contains("closing the connection to " + follower.id()));
         assertThat(Sql.next(cluster.url(List.of(leader)), "orders")).isEqualTo(1);
         String before = leader.errors();
         follower.resume();
@@ -97,7 +97,7 @@ class FailoverFaultIT {
         assertThat(lastValue(cluster.url(List.of(follower)))).isEqualTo(1);
         assertThat(leader.errors().substring(before.length()))
                 .doesNotContain("group " + group + ": not leading");
-        assertThat(follower.errors()).doesNotContain("standing for election");
+        assertThat(follower.errors()).doesNotContain("starting an election");
     }
 
     private static long lastValue(String url) throws SQLException {

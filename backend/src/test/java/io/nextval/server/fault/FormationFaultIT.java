@@ -131,7 +131,11 @@ class FormationFaultIT {
         for (NodeProcess node : List.of(first, other)) {
             await(node.id() + " says what is different")
                     .atMost(REPORT_LIMIT)
-                    .until(() -> node.log().contains("which was given other peers (--peers must"));
+                    .until(
+                            () ->
+                                    node.log()
+                                            .contains(
+                                                    "which has a different peer list (--peers must"));
             assertThat(node.alive()).isTrue();
             assertThat(hasFormed(node)).isFalse();
         }

@@ -136,7 +136,7 @@ class HostileClientFaultIT {
                     .until(
                             () -> {
                                 assertNormalOnesAreServed(node, url);
-                                return node.errors().contains("replies that clients do not read");
+                                return node.errors().contains("unread replies use too much memory");
                             });
         } finally {
             deaf.forEach(WireClient::close);

@@ -62,7 +62,7 @@ class KilledLeaderFaultIT {
                                 .map(n -> n.errors().substring(before.get(others.indexOf(n))))
                                 .toList();
                 String log = ofFirstLeader(logs, group);
-                if (!log.contains(leader.id() + " has ended, standing for election")) {
+                if (!log.contains(leader.id() + " has exited; starting an election")) {
                     lost.add(log);
                 }
                 cluster.restart(leader);

@@ -146,7 +146,7 @@ class OldDirectoryFaultIT {
         assertThat(node.awaitExit(LIMIT)).isEqualTo(BAD_DATA);
         recorder.fired("copy refused", node.id() + " has ended");
         assertThat(node.errors())
-                .contains("is older than what node n3 had, as a copy or a backup is")
+                .contains("holds stale data of node n3, probably from a copy or a backup")
                 .contains("ALTER CLUSTER REMOVE NODE n3", "nextval server --id n3 --data ")
                 .doesNotContain("\tat ");
     }

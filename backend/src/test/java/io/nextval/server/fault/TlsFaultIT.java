@@ -150,7 +150,7 @@ class TlsFaultIT {
                 .until(
                         () ->
                                 refusals(node).stream()
-                                        .anyMatch(line -> line.contains("does not speak TLS")));
+                                        .anyMatch(line -> line.contains("does not support TLS")));
     }
 
     @Test
@@ -163,14 +163,15 @@ class TlsFaultIT {
                 launch(addresses, 0, arguments(authority.issue("good", NAMES), authority.cert()));
         NodeProcess foreign =
                 launch(addresses, 1, arguments(others.issue("foreign", NAMES), others.cert()));
-        awaitLogged(good, "no TLS with node n2", "its certificate was not signed by tls_ca");
-        awaitLogged(foreign, "no TLS with node n1", "its certificate was not signed by tls_ca");
-        awaitLogged(good, "was refused at the Raft port", "it refused:");
+        awaitLogged(good, "TLS handshake with node n2", "its certificate was not signed by tls_ca");
+        awaitLogged(
+                foreign, "TLS handshake with node n1", "its certificate was not signed by tls_ca");
+        awaitLogged(good, "was refused at the Raft port", "it rejected the handshake:");
         foreign.kill();
 
         NodeProcess plain = launch(addresses, 1, List.of());
-        awaitLogged(good, "was refused at the Raft port", "does not speak TLS");
-        awaitLogged(plain, "speaks TLS at the Raft port", "all nodes need tls_cert");
+        awaitLogged(good, "was refused at the Raft port", "does not use TLS");
+        awaitLogged(plain, "uses TLS on the Raft port", "on all nodes or on none");
     }
 
     private NodeProcess launch(List<NodeAddress> addresses, int index, List<String> further) {

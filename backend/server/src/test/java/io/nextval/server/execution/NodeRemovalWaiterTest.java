@@ -75,8 +75,7 @@ class NodeRemovalWaiterTest {
                         new Answer.Rejected(
                                 "57014",
                                 "node \"n3\" has not left yet",
-                                "It goes on leaving by itself.",
-                                "SHOW NODES tells whether it is still there; the same statement"
-                                        + " waits again."));
+                                "The removal continues in the background.",
+                                "Check SHOW NODES, or repeat the statement to wait again."));
     }
 }

@@ -47,7 +47,7 @@ class ClusterStatementsIT {
         try (Statement statement = connection.createStatement()) {
             statement.execute("ALTER CLUSTER SET REPLICAS 5");
             assertThat(statement.getWarnings().getMessage())
-                    .isEqualTo("there is one node: groups get more members as others join");
+                    .isEqualTo("there is one node: groups get more voters as nodes join");
         }
         assertThat(node.view().replicas().get(0).state().replicas()).isEqualTo(5);
     }
@@ -57,7 +57,8 @@ class ClusterStatementsIT {
         try (Statement statement = connection.createStatement()) {
             statement.execute("ALTER CLUSTER ADD HOST 'db4'");
             assertThat(statement.getWarnings().getMessage())
-                    .isEqualTo("nodes join without this, since there is no TLS between them");
+                    .isEqualTo(
+                            "ADD HOST is not needed, because the nodes do not use TLS between them");
         }
         assertThat(node.view().replicas().get(0).state().expectedHosts()).containsExactly("db4");
     }

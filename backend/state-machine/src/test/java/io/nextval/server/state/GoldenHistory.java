@@ -117,6 +117,8 @@ public final class GoldenHistory {
     /** In the words of the time when most files were written, which had fewer options. */
     private static String words(Command command) {
         return command.toString()
+                .replace("AsUserCommand[", "As[")
+                .replace("Command[", "[")
                 .replace(", keepKeysSeconds=2592000, accounts=false", "")
                 .replace(", keepKeysSeconds=null, accounts=null", "");
     }

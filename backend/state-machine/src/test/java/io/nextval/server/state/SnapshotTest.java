@@ -112,7 +112,7 @@ public class SnapshotTest {
         assertRefused(
                 newer,
                 "snapshot: its format version 10 is newer than what this node reads (5 to 9), so a"
-                        + " newer version of Nextval wrote it: use that one");
+                        + " newer version of Nextval wrote it: use that version");
 
         byte[] older = snapshot.clone();
         older[4] = 4;

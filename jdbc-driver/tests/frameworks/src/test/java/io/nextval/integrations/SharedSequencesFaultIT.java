@@ -38,7 +38,7 @@ final class SharedSequencesFaultIT {
         assertThat(Sql.numbers(url, "SELECT nextval('orders')")).containsExactly(1L);
         assertThatThrownBy(() -> Sql.execute(url, "DROP SEQUENCE orders"))
                 .hasFieldOrPropertyWithValue("SQLState", "0AX00")
-                .hasMessageContaining("before all of its nodes were seen");
+                .hasMessageContaining("cannot check whether applications of other databases");
         assertThat(Sql.numbers(url, "SELECT nextval('orders')")).containsExactly(2L);
 
         upgrade(cluster, cluster.node("n3"));

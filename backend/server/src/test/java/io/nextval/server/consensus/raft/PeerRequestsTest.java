@@ -66,9 +66,8 @@ class PeerRequestsTest {
         assertThat(refusal(admission, catalog.apply(admission))).isEmpty();
         assertThat(refusal(other, catalog.apply(other)))
                 .isEqualTo(
-                        "node \"n3\" is still a member of the cluster with another data folder. If"
-                                + " that folder is lost, run ALTER CLUSTER REMOVE NODE n3 and then"
-                                + " let the node join with an empty one. If it is not, choose"
+                        "node \"n3\" is still a member of the cluster, with another data directory. If that directory is lost, run ALTER CLUSTER REMOVE NODE n3 and then"
+                                + " let the node join with an empty one. Otherwise, choose"
                                 + " another id.");
     }
 

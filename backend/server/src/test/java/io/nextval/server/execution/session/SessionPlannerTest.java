@@ -98,7 +98,7 @@ class SessionPlannerTest {
                         + " did you mean statement_timeout?",
                 "RESET nothing_like_it; 42704;"
                         + " unrecognized configuration parameter \"nothing_like_it\";"
-                        + " SHOW ALL shows what there is",
+                        + " SHOW ALL lists the parameters",
                 "SET server_version = '9'; 55P02; parameter \"server_version\" cannot be changed;"
                         + " ''",
                 "SET default_transaction_isolation = 'chaos'; 22023; invalid value for parameter"
@@ -111,9 +111,9 @@ class SessionPlannerTest {
                         + " \"statement_timeout\": \"soon\"; write milliseconds, or a number with one"
                         + " of us, ms, s, min, h, d",
                 "SET statement_timeout = '9999999 h'; 22023; invalid value for parameter"
-                        + " \"statement_timeout\": \"9999999 h\"; the greatest value is 2147483647 ms",
+                        + " \"statement_timeout\": \"9999999 h\"; the maximum is 2147483647 ms",
                 "SET client_encoding = 'EBCDIC'; 22023; invalid value for parameter"
-                        + " \"client_encoding\": \"EBCDIC\"; all texts are UTF8",
+                        + " \"client_encoding\": \"EBCDIC\"; only UTF8 is supported",
                 "SET timezone = 'Nowhere/Land'; 22023; invalid value for parameter \"timezone\":"
                         + " \"Nowhere/Land\"; write a name such as UTC or Europe/Berlin, or +02:00"
             })

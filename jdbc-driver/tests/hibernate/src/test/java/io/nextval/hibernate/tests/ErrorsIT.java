@@ -65,7 +65,7 @@ final class ErrorsIT {
                 Arguments.of(BlockTooLarge.class, "allocationSize is 10001"),
                 Arguments.of(NoIncrement.class, "incrementBy must not be 0"),
                 Arguments.of(NoName.class, "the sequence's name is empty"),
-                Arguments.of(DottedName.class, "write the schema as schema ="));
+                Arguments.of(DottedName.class, "specify the schema with schema ="));
     }
 
     @Test
@@ -99,8 +99,7 @@ final class ErrorsIT {
                             e ->
                                     assertThat(Messages.of(e))
                                             .contains(
-                                                    "has a place for the tenant, but the session"
-                                                            + " has none"));
+                                                    "contains {tenant}, but the session has no tenant"));
         }
     }
 

@@ -69,7 +69,7 @@ final class KeyIT {
                                     factory.inTransaction(
                                             session -> session.persist(new Bill("d", null))))
                     .isInstanceOf(HibernateException.class)
-                    .hasMessageContaining("\"order\" is its key, and must not be null");
+                    .hasMessageContaining("the key attribute \"order\" must not be null");
         }
     }
 
@@ -77,7 +77,7 @@ final class KeyIT {
     void refusesAKeyThatIsNoAttribute() {
         assertThatThrownBy(() -> open(Wrong.class))
                 .isInstanceOf(MappingException.class)
-                .hasMessageContaining("the key \"nothing\" is no attribute of");
+                .hasMessageContaining("the key \"nothing\" is not an attribute of");
     }
 
     private SessionFactory open(Class<?>... entities) {

@@ -229,7 +229,7 @@ final class PostgresIT {
             connection.setAutoCommit(alone);
             assertThatThrownBy(() -> Numbers.run(connection, "UPDATE t SET n = nextval('orders')"))
                     .isInstanceOf(SQLFeatureNotSupportedException.class)
-                    .hasMessageContaining("2 rows one and the same number")
+                    .hasMessageContaining("2 rows the same number")
                     .hasFieldOrPropertyWithValue("SQLState", "0AX00");
             assertThat(Numbers.of(connection, "SELECT count(n) FROM t")).containsExactly(1L);
             assertThat(connection.getAutoCommit()).isEqualTo(alone);
@@ -292,7 +292,7 @@ final class PostgresIT {
     private static void assertSeveralRows(ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOf(SQLFeatureNotSupportedException.class)
-                .hasMessageMatching("(?s).*(rows one and|rows, all with) the same number.*")
+                .hasMessageMatching("(?s).*(rows|rows that would all get) the same number.*")
                 .hasFieldOrPropertyWithValue("SQLState", "0AX00");
     }
 

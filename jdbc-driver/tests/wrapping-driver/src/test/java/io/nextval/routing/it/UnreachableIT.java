@@ -56,7 +56,7 @@ final class UnreachableIT {
                                 DriverManager.getConnection(
                                         "jdbc:nextval:nowhere://db?password=secret"
                                                 + "&nextval.cluster=h&nextval.sequences=*"))
-                .hasMessageContaining("no driver on the class path takes jdbc:nowhere:")
+                .hasMessageContaining("no driver on the class path accepts jdbc:nowhere:")
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(
                         () ->

@@ -105,7 +105,7 @@ final class WrappingDataSourceIT {
         pooled.setUrl(URL);
         assertThatExceptionOfType(SQLException.class)
                 .isThrownBy(pooled::getPooledConnection)
-                .withMessageContaining("use NextvalDataSource or a pool")
+                .withMessageContaining("use NextvalDataSource, with a connection pool")
                 .satisfies(e -> assertThat(e.getSQLState()).isEqualTo("08001"));
     }
 }

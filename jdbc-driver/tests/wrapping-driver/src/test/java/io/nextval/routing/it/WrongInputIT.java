@@ -29,10 +29,10 @@ final class WrongInputIT {
             delimiter = '|',
             value = {
                 // The database.
-                "nowhere://db?G | 08001 | no driver on the class path takes jdbc:nowhere:",
-                "x | 08001 | behind jdbc:nextval: there must be //, mem:, embedded: or a"
+                "nowhere://db?G | 08001 | no driver on the class path accepts jdbc:nowhere:",
+                "x | 08001 | jdbc:nextval: must be followed by //, mem:, embedded: or a"
                         + " database's",
-                "nextval://h?G | 08001 | the database's URL is one of Nextval itself",
+                "nextval://h?G | 08001 | the wrapped URL must not be a Nextval URL",
                 // The cluster.
                 "h2:mem:x;nextval.sequences=* | 08001 | nextval.cluster is missing",
                 "h2:mem:x;nextval.cluster=;nextval.sequences=* | 08001 | nextval.cluster is"
@@ -40,16 +40,16 @@ final class WrongInputIT {
                 "h2:mem:x;nextval.cluster=h:port;nextval.sequences=* | 08001 | h:port",
                 "h2:mem:x;nextval.cluster=h:99999;nextval.sequences=* | 08001 | 99999",
                 "h2:mem:x;nextval.cluster=h?tls=disable;nextval.sequences=* | 08001 |"
-                        + " say properties of the cluster as nextval.NAME=value",
+                        + " specify properties of the cluster as nextval.NAME=value",
                 "h2:mem:x;nextval.cluster=a;nextval.cluster=b;nextval.sequences=* | 08001 |"
-                        + " nextval.cluster is there twice",
+                        + " nextval.cluster is specified twice",
                 "h2:mem:x;G;nextval.schema= | 08001 | nextval.schema is empty",
                 // Its properties.
                 "h2:mem:x;G;nextval.retryTimeut=1 | 22023 | unknown connection property"
-                        + " 'retryTimeut'; the nearest known one is 'retryTimeout'",
+                        + " 'retryTimeut'; did you mean 'retryTimeout'?",
                 "h2:mem:x;G;nextval.retryTimeout=soon | 22023 | must be a number from 1 to 300000",
                 "h2:mem:x;G;nextval.password=a%zz | 08001 |"
-                        + " nextval.password has a bad percent sign; two hexadecimal digits",
+                        + " nextval.password has invalid percent-encoding: two hexadecimal digits",
                 // The names of the sequences.
                 "h2:mem:x;nextval.cluster=mem:x | 08001 | nextval.sequences is missing",
                 "h2:mem:x;L=orders,,lines | 08001 | '' is not a name or schema.name",
@@ -59,9 +59,9 @@ final class WrongInputIT {
                 "h2:mem:x;L=orders lines | 08001 | separate names with commas",
                 "h2:mem:x;L=\"Orders | 08001 | the quote before Orders is not closed",
                 "h2:mem:x;L=\"Orders\"x | 08001 | 'Orders' is followed by 'x'",
-                "h2:mem:x;L=orders%25 | 08001 | there is a % in it; * stands for any characters",
-                "h2:mem:x;L=`orders` | 08001 | there is a ` in it",
-                "h2:mem:x;L='''orders''' | 08001 | there is a ' in it"
+                "h2:mem:x;L=orders%25 | 08001 | unexpected character %; use * as the wildcard",
+                "h2:mem:x;L=`orders` | 08001 | unexpected character `",
+                "h2:mem:x;L='''orders''' | 08001 | unexpected character '"
             })
     void isToldWhenConnecting(String url, String state, String message) {
         String whole =
