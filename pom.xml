@@ -908,7 +908,7 @@
     </profile>
     <profile>
       <!-- The random fault harness (XSoak) instead of tests: -Dfaults.minutes=5 -Dfaults.seed=1.
-           docs/testing.md has all options. -->
+           docs/contributing.md has all options. -->
       <id>faults</id>
       <build>
         <pluginManagement>
@@ -938,7 +938,7 @@
 
     <profile>
       <!-- Fuzzing (XFuzzTest with @FuzzTest) instead of tests: -Dfuzz.seconds=60 for each, in a JVM
-           of its own, since Jazzer fuzzes one target in a JVM. docs/security.md tells more. -->
+           of its own, since Jazzer fuzzes one target in a JVM. See docs/contributing.md. -->
       <id>fuzz</id>
       <properties>
         <fuzz.seconds>60</fuzz.seconds>

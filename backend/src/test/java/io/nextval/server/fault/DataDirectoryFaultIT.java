@@ -298,7 +298,7 @@ class DataDirectoryFaultIT {
     private static void assertSaidOnce(String log, String why) {
         assertThat(log.lines().filter(line -> line.contains(" ERROR ") || line.contains(" WARN ")))
                 .singleElement(STRING)
-                .contains(" stops: ", why);
+                .contains(" is stopping: ", why);
         assertThat(log).doesNotContain("\tat ");
     }
 

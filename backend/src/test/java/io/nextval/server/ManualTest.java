@@ -1,0 +1,125 @@
+package io.nextval.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.config.ServerVersion;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks the manual's links, its index, and the versions and class names that it quotes. */
+@Timeout(60)
+final class ManualTest {
+    private static final Path ROOT =
+            Path.of(System.getProperty("basedir", ".")).toAbsolutePath().resolve("..").normalize();
+    private static final Path DOCS = ROOT.resolve("docs");
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
+    private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+    private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Za-z]*)[`.]");
+    private static final Pattern VERSION =
+            Pattern.compile("nextval(?:-[a-z]+)*[-:](\\d+\\.\\d+\\.\\d+)");
+
+    @Test
+    void everyLinkLeadsToAFileAndAHeading() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path page : pages()) {
+            for (String link : matches(LINK, prose(page))) {
+                String[] parts = link.split("#", -1);
+                Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+                if (!Files.exists(target)
+                        || (parts.length > 1 && !anchors(target).contains(parts[1]))) {
+                    broken.add(ROOT.relativize(page) + ": " + link);
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path index = DOCS.resolve("README.md");
+        List<Path> listed = matches(LINK, prose(index)).stream().map(DOCS::resolve).toList();
+
+        assertThat(files(DOCS, ".md")).filteredOn(page -> !page.equals(index)).isSubsetOf(listed);
+    }
+
+    @Test
+    void everyQuotedVersionIsThisOne() throws IOException {
+        List<String> quoted = new ArrayList<>();
+        for (Path page : pages()) {
+            quoted.addAll(matches(VERSION, Files.readString(page)));
+        }
+        assertThat(quoted).containsOnly(ServerVersion.current());
+    }
+
+    @Test
+    void theClassesThatTheDesignPagesNameExist() throws IOException {
+        List<String> classes = new ArrayList<>();
+        for (String module :
+                List.of(
+                        "sql",
+                        "jdbc-driver",
+                        "backend",
+                        "backend/state-machine",
+                        "backend/server",
+                        "backend/cli",
+                        "backend/interop-tests")) {
+            files(ROOT.resolve(module).resolve("src"), ".java")
+                    .forEach(
+                            file ->
+                                    classes.add(
+                                            file.getFileName().toString().replace(".java", "")));
+        }
+        for (String page : List.of("architecture.md", "contributing.md", "glossary.md")) {
+            assertThat(matches(CLASS, prose(DOCS.resolve(page))))
+                    .as(page)
+                    .isNotEmpty()
+                    .isSubsetOf(classes);
+        }
+    }
+
+    private static List<Path> pages() throws IOException {
+        List<Path> pages = new ArrayList<>(files(DOCS, ".md"));
+        pages.add(ROOT.resolve("README.md"));
+        try (Stream<Path> examples = Files.list(ROOT.resolve("examples"))) {
+            examples.map(each -> Files.isDirectory(each) ? each.resolve("README.md") : each)
+                    .filter(Files::exists)
+                    .forEach(pages::add);
+        }
+        return pages;
+    }
+
+    private static List<String> anchors(Path page) throws IOException {
+        return matches(HEADING, prose(page)).stream()
+                .map(
+                        title ->
+                                title.toLowerCase(Locale.ROOT)
+                                        .replaceAll("[^\\w -]", "")
+                                        .replace(' ', '-'))
+                .toList();
+    }
+
+    private static String prose(Path page) throws IOException {
+        return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+    }
+
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+
+    private static List<Path> files(Path directory, String suffix) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.toString().endsWith(suffix)).toList();
+        }
+    }
+}
