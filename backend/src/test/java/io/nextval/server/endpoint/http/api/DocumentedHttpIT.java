@@ -96,7 +96,7 @@ final class DocumentedHttpIT {
         try (Node started = start()) {
             awaitReady(started);
 
-            List<String> commands = block("Numbers over HTTP", "sh").lines().toList();
+            List<String> commands = block("HTTP API", "sh").lines().toList();
             assertThat(run("bash", "-ec", commands.get(0))).contains("\"public.builds\"");
             assertThat(run("bash", "-ec", commands.get(1))).isEqualTo("1\n");
 
