@@ -34,7 +34,7 @@ build() {
         -Denforcer.skip -Dmaven.javadoc.skip -Dmaven.source.skip \
         package dependency:build-classpath -Dmdep.outputFile=target/test.classpath) \
         >"$logs/build.log" 2>&1 </dev/null || { tail -n 40 "$logs/build.log" >&2; exit 1; }
-    distribution=$(echo "$copy"/backend/target/nextval-*/)
+    distribution=$(echo "$copy"/backend/target/nextval-[0-9]*/)
     # A class archive for each bug's jars would take longer than it saves.
     sed -i.old '1a\
 [ "${1:-}" != prepare ] || exit 0
@@ -59,9 +59,9 @@ plant() {
     local module jar sources
     module=$(sed -n 's|^+++ b/\(.*\)/src/main/java/.*|\1|p' "$1" | sort -u)
     case $module in
-        backend) jar=nextval-server ;;
+        backend/state-machine | backend/server | backend/cli) jar=nextval-${module#backend/} ;;
         jdbc-driver) jar=nextval-jdbc ;;
-        *) echo "a patch must change either backend or jdbc-driver"; return 1 ;;
+        *) echo "a patch must change one of jdbc-driver and backend/{state-machine,server,cli}"; return 1 ;;
     esac
     mkdir -p "$2/$module/src/main" && cp -R "$copy/$module/src/main/java" "$2/$module/src/main" &&
         (cd "$2" && git init -q && git apply "$1") || return 1
@@ -72,14 +72,15 @@ plant() {
     fi
     # shellcheck disable=SC2086
     (cd "$2" && compile classes "$(classpath "$module")" $sources) &&
-        "${bin}jar" uf "$2/distribution/lib/$jar"-*.jar -C "$2/classes" .
+        "${bin}jar" uf "$2/distribution/lib/$jar"-[0-9]*.jar -C "$2/classes" .
 }
 
 # run_test CLASS METHOD DIRECTORY: writes DIRECTORY/outcome.
 run_test() {
     local source module class
-    source=$(cd "$copy" && grep -rl --include="$1.java" "void $2(" {backend,jdbc-driver}/src/test/java)
-    module=${source%%/*}
+    source=$(cd "$copy" && grep -rl --include="$1.java" "void $2(" \
+        {backend{,/state-machine,/server,/cli},jdbc-driver}/src/test/java)
+    module=${source%%/src/*}
     class=${source#*/src/test/java/}
     class=${class%.java}
     (cd "$copy/$module" && "${bin}java" -ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \

@@ -119,8 +119,7 @@ public class SnapshotTest {
         assertRefused(
                 older,
                 "snapshot: its format version 4 is older than what this node reads (5 to 9), so a"
-                        + " build before the first release wrote it: use that build with this data"
-                        + " folder, or create its sequences in a new cluster, each with START"
+                        + " build before the first release wrote it: use that build with this data directory, or create its sequences in a new cluster, each with START"
                         + " beyond its last value");
 
         byte[] damaged = snapshot.clone();

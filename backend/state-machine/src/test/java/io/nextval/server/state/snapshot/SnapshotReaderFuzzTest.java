@@ -46,7 +46,7 @@ class SnapshotReaderFuzzTest {
     }
 
     private static List<String> golden(String file) throws IOException {
-        try (InputStream in = SnapshotReaderFuzzTest.class.getResourceAsStream(file)) {
+        try (InputStream in = GoldenHistory.class.getResourceAsStream(file)) {
             byte[] bytes = Objects.requireNonNull(in, file).readAllBytes();
             return new String(bytes, StandardCharsets.UTF_8).lines().toList();
         }
