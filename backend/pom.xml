@@ -19,6 +19,11 @@
       <groupId>io.nextval</groupId>
       <artifactId>nextval-cli</artifactId>
     </dependency>
+    <dependency>
+      <!-- Named here so that its libraries keep their scope, though tests need them too. -->
+      <groupId>com.ongres.scram</groupId>
+      <artifactId>scram-common</artifactId>
+    </dependency>
     <!-- Enum constants in the annotations of Calcite's classes: javac warns if it cannot see them. -->
     <dependency>
       <groupId>org.apiguardian</groupId>

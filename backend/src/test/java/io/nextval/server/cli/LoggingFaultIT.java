@@ -59,7 +59,7 @@ final class LoggingFaultIT {
     }
 
     private void logToFiles() throws IOException {
-        installed.edit(CONF, "older ones as .gz.", "older ones as .gz. -->");
+        installed.edit(CONF, "Use one per node.", "Use one per node. -->");
         installed.edit(CONF, "/var/log/nextval", logs.toString());
         installed.edit(CONF, "  -->\n", "");
     }

@@ -100,7 +100,7 @@ class WaitingStatementsIT {
     @Test
     void refusesQueriesBeyondThoseThatMayRunAndAnswersTheRest() {
         int limit = ServerLimits.QUERIES_RUNNING.asInt();
-        assertRefusesTooMany(8 * limit, limit, i -> EXECUTE, limit + " queries");
+        assertRefusesTooMany(8 * limit, limit, i -> EXECUTE, limit + " catalog queries");
     }
 
     @Test

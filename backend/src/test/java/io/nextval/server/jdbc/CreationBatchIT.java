@@ -154,7 +154,7 @@ class CreationBatchIT {
         }
         assertThat(warnings).hasSize(5);
         assertThat(warnings.get(0)).contains("\"s000\" already exists, skipping");
-        assertThat(warnings.get(1)).contains("had come to 1");
+        assertThat(warnings.get(1)).contains("had reached 1");
         assertThat(warnings.get(4)).contains("\"o\" is ORDER");
         connection.createStatement().execute("BEGIN");
         statement.addBatch("CREATE SEQUENCE q");

@@ -106,7 +106,7 @@ class SearchPathIT {
                 catchThrowableOfType(
                         SQLException.class, () -> DriverManager.getConnection(NODE, properties));
         assertThat(failure.getSQLState()).isEqualTo("22023");
-        assertThat(failure.getMessage()).contains("currentSchema", "commas");
+        assertThat(failure.getMessage()).contains("currentSchema", "comma-separated");
     }
 
     private static long number(PreparedStatement next) throws SQLException {

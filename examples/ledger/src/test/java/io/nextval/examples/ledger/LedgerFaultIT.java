@@ -33,7 +33,7 @@ final class LedgerFaultIT {
     @Test
     void replicasAreEqualAndNoEntryIsLostOrThereTwice() throws Exception {
         Readme readme = Readme.ofThisModule();
-        Path folder = clusters.newFolder();
+        Path folder = clusters.newDirectory();
         String url = clusters.start(1).url();
         Run run = readme.run(Map.of("URL", url, "FOLDER", folder.toString()));
         readme.assertShows(run, "number \\d+", REPLICA);

@@ -69,7 +69,7 @@ final class OrdersFaultIT {
     }
 
     private String start(String url) throws IOException {
-        Path log = clusters.newFolder().resolve("log");
+        Path log = clusters.newDirectory().resolve("log");
         String jar = "target/nextval-example-spring-boot-" + version() + "-app.jar";
         ProcessBuilder builder =
                 new ProcessBuilder(

@@ -62,8 +62,9 @@ final class LoginFaultIT {
 
     /** The node's address, once its superuser can log in. */
     private String startWithLogins() throws Exception {
-        Path passwordFile = Files.writeString(clusters.newFolder().resolve("password"), "right&\n");
-        NodeAddress address = NodeAddress.create("n1", clusters.newFolder());
+        Path passwordFile =
+                Files.writeString(clusters.newDirectory().resolve("password"), "right&\n");
+        NodeAddress address = NodeAddress.create("n1", clusters.newDirectory());
         List<String> arguments = new ArrayList<>(address.arguments());
         arguments.addAll(List.of("--auth", "scram", "--superuser", "root"));
         arguments.addAll(List.of("--superuser_password_file", passwordFile.toString()));
