@@ -29,7 +29,7 @@ final class ServerLimitsDocTest {
     private static final String END = "<!-- end of limits -->";
 
     private static String table() {
-        StringBuilder table = new StringBuilder("| at most | | beyond it |\n|---:|---|---|\n");
+        StringBuilder table = new StringBuilder("| limit | of | when exceeded |\n|---:|---|---|\n");
         for (ServerLimits limit : ServerLimits.values()) {
             table.append(
                     String.format(

@@ -35,7 +35,7 @@ class SizingDocTest {
     void theSizesAreThoseOfThePlan() throws IOException {
         assertTable(
                 "sizes",
-                "| heap | budget | sequences | keys | open accounts | settled accounts | clients |",
+                "| heap | budget | sequences | keys | open accounts | settled accounts | client sessions |",
                 byHeap(SizingDocTest::sizes));
     }
 
@@ -63,16 +63,16 @@ class SizingDocTest {
                 List.of(
                         "| sequence | "
                                 + HeapBytes.SEQUENCE
-                                + " and its name; "
+                                + " plus its name; "
                                 + HeapBytes.ACCOUNT_LIST
                                 + " more WITH ACCOUNTS |",
                         "| idempotency key | " + HeapBytes.KEY + ", whatever its length |",
                         "| account of a number | "
                                 + ACCOUNT
-                                + ", its key and its reason; "
+                                + " plus its key and reason; "
                                 + HeapBytes.PREPAID_REASON
                                 + " more while it is open |",
-                        "| comment | " + HeapBytes.STRING + " and its text |",
+                        "| comment | " + HeapBytes.STRING + " plus its text |",
                         "| grant | " + HeapBytes.GRANT + " |"));
     }
 
@@ -80,7 +80,7 @@ class SizingDocTest {
     void theLimitsOnRequestsAreThoseOfThePlan() throws IOException {
         assertTable(
                 "requests",
-                "| heap | connections of a port | rows that a query sorts or joins | statements under way | large frames | unread replies |",
+                "| heap | connections per port | rows that a query sorts or joins | statements in progress | large frames | unread replies |",
                 byHeap(
                         plan ->
                                 String.join(

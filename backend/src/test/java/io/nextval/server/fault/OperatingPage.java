@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * docs/operating.md: its blocks by the names that a comment before them gives, {@code run NAME} for
- * machines and {@code kubernetes NAME}. A block without one is a failure.
+ * The code blocks of docs/operating.md and docs/upgrading.md. A comment before each block names it:
+ * {@code run NAME} for machines, or {@code kubernetes NAME}. A block without a name fails the test.
  */
 public final class OperatingPage {
     public static final Path DOCS = Path.of(System.getProperty("basedir", ".")).resolve("../docs");
@@ -29,7 +29,10 @@ public final class OperatingPage {
     /** The blocks whose comment begins with this word. */
     public static OperatingPage read(String kind) throws IOException {
         OperatingPage page = new OperatingPage();
-        Matcher block = BLOCK.matcher(Files.readString(DOCS.resolve("operating.md")));
+        String text =
+                Files.readString(DOCS.resolve("operating.md"))
+                        + Files.readString(DOCS.resolve("upgrading.md"));
+        Matcher block = BLOCK.matcher(text);
         while (block.find()) {
             assertThat(block.group(2)).as("name of\n%s", block.group(3)).isNotNull();
             if (block.group(1).equals(kind)) {

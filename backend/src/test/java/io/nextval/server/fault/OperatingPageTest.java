@@ -56,6 +56,12 @@ final class OperatingPageTest {
     }
 
     @Test
+    void bothPlatformsHaveAnUpgradeBlock() throws IOException {
+        assertThat(OperatingPage.read("run").block("upgrade")).contains("systemctl restart");
+        assertThat(OperatingPage.read("kubernetes").block("upgrade")).contains("kubectl set image");
+    }
+
+    @Test
     void systemdStartsNoNodeAgainThatNeedsAPerson() throws IOException {
         assertThat(value("Restart")).isEqualTo("on-failure");
         assertThat(value("RestartPreventExitStatus"))
