@@ -146,7 +146,12 @@ final class BenchCommand implements Callable<Integer> {
             if (url != null) {
                 return measure(directory.path(), url);
             }
-            streams.err().println("Starting " + nodes + " server processes in " + directory.path());
+            streams.err()
+                    .println(
+                            "Starting "
+                                    + nodes
+                                    + (nodes == 1 ? " server process in " : " server processes in ")
+                                    + directory.path());
             try (LocalCluster cluster = LocalCluster.start(directory, nodes, null)) {
                 return measure(directory.path(), cluster.url());
             }

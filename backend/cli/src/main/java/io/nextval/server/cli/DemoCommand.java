@@ -98,7 +98,12 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private LocalCluster start(ClusterDirectory directory) throws IOException {
-        streams.err().println("Starting " + nodes + " server processes in " + directory.path());
+        streams.err()
+                .println(
+                        "Starting "
+                                + nodes
+                                + (nodes == 1 ? " server process in " : " server processes in ")
+                                + directory.path());
         try {
             return LocalCluster.start(directory, nodes, port);
         } catch (IOException | RuntimeException e) {

@@ -172,7 +172,7 @@ public enum ServerLimits {
     KEY_BYTES(1_024, "bytes of an idempotency key in UTF-8", SqlState.INVALID_PARAMETER_VALUE),
 
     /** They take 400 MB of its heap. */
-    KEYS(10_000_000, "idempotency keys stored on a node", SqlState.PROGRAM_LIMIT),
+    KEYS(10_000_000, "idempotency keys per group", SqlState.PROGRAM_LIMIT),
 
     /** Memory, and the length of a snapshot. */
     ACCOUNT_BYTES_PER_GROUP(256 << 20, "bytes of accounts per group", SqlState.PROGRAM_LIMIT),

@@ -66,7 +66,11 @@ public record CountedAnswer(String label, Function function, int asked) {
         String text =
                 asked == 1
                         ? "the number was " + state + " already"
-                        : "not open any more: " + (asked - count) + " of the " + asked + " numbers";
+                        : "already settled or void: "
+                                + (asked - count)
+                                + " of the "
+                                + asked
+                                + " numbers";
         return result(label, count, List.of(new Notice(SqlState.SUCCESSFUL_COMPLETION, text)));
     }
 
