@@ -150,7 +150,7 @@ public final class InProcessCluster implements AutoCloseable {
     private Optional<Answer> tryOnce(int group, Command command) throws InterruptedException {
         GroupReplica replica = leader(group).replicas().get(group);
         try {
-            Answer answer = replica.order(command).get(10, TimeUnit.SECONDS);
+            Answer answer = replica.submit(command).get(10, TimeUnit.SECONDS);
             return Optional.of(answer).filter(a -> !(a instanceof Answer.Busy));
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();

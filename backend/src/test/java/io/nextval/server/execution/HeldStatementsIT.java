@@ -146,12 +146,12 @@ class HeldStatementsIT {
     private static void reserve(LiveNode node, long validMillis) throws Exception {
         GroupReplica replica = replica(node, "app", "a");
         Answer registered =
-                replica.order(new RegisterClientCommand(0, UUID.randomUUID()))
+                replica.submit(new RegisterClientCommand(0, UUID.randomUUID()))
                         .get(30, TimeUnit.SECONDS);
         long registration = ((Answer.Registered) registered).registration();
         Command reserve =
                 new ReserveCommand(new Ticket(registration, 1, 1), "app", "a", 100, validMillis);
-        Answer answer = replica.order(reserve).get(30, TimeUnit.SECONDS);
+        Answer answer = replica.submit(reserve).get(30, TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Reserved.class);
         assertThat(((Answer.Reserved) answer).validMillis()).isEqualTo(validMillis);
     }

@@ -300,7 +300,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         }
         // Nodes of older versions could not read it in their log.
         var unused =
-                replica.allRead(command)
+                replica.allSupport(command)
                         .thenAccept(
                                 all -> {
                                     if (all) {

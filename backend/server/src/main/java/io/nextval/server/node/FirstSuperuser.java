@@ -112,11 +112,11 @@ final class FirstSuperuser implements AutoCloseable {
         if (verifier == null && security.auth() == Auth.SCRAM) {
             verifier = chooseVerifier();
         }
-        Answer registered = order(new RegisterClientCommand(0, clientId));
+        Answer registered = submit(new RegisterClientCommand(0, clientId));
         if (registered instanceof Answer.Registered r) {
             Ticket ticket = new Ticket(r.registration(), 1, 1);
             Answer answer =
-                    order(new CreateUserCommand(ticket, security.superuser(), true, verifier));
+                    submit(new CreateUserCommand(ticket, security.superuser(), true, verifier));
             LOG.info("the first user, {}: {}", security.superuser(), answer);
             if (answer instanceof Answer.Rejected rejected && users().isEmpty()) {
                 throw new StartupException(
@@ -128,9 +128,9 @@ final class FirstSuperuser implements AutoCloseable {
         }
     }
 
-    private Answer order(Command command)
+    private Answer submit(Command command)
             throws InterruptedException, ExecutionException, TimeoutException {
-        return catalog.order(command).get(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        return catalog.submit(command).get(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
     }
 
     private String chooseVerifier() {

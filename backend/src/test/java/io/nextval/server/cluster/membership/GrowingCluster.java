@@ -178,7 +178,7 @@ final class GrowingCluster implements AutoCloseable {
     private Optional<Answer> tryOnce(int group, Command command) throws InterruptedException {
         try {
             Answer answer =
-                    leader(group).replicas().get(group).order(command).get(10, TimeUnit.SECONDS);
+                    leader(group).replicas().get(group).submit(command).get(10, TimeUnit.SECONDS);
             return Optional.of(answer).filter(a -> !(a instanceof Answer.Busy));
         } catch (ExecutionException | TimeoutException e) {
             return Optional.empty();

@@ -50,15 +50,15 @@ class LeaderLinkIT {
                             0,
                             new PeerCapabilities(),
                             peers -> PeerClient.ordering(group, peers, ServerTls.OFF))) {
-                assertThat(link.allRead(MEMBERS, two.subList(0, 1), SELF).join()).isTrue();
-                assertThat(link.allRead(MEMBERS, two, SELF).join()).isTrue();
-                assertThat(link.allRead(MEMBERS, three, SELF).join())
+                assertThat(link.allSupport(MEMBERS, two.subList(0, 1), SELF).join()).isTrue();
+                assertThat(link.allSupport(MEMBERS, two, SELF).join()).isTrue();
+                assertThat(link.allSupport(MEMBERS, three, SELF).join())
                         .as("n3 does not have the group yet")
                         .isFalse();
 
                 n3.create(n3.replicas().get(0));
                 await().atMost(Duration.ofSeconds(20))
-                        .until(() -> link.allRead(MEMBERS, three, SELF).join());
+                        .until(() -> link.allSupport(MEMBERS, three, SELF).join());
             }
         }
         assertThat(fatal).isEmpty();

@@ -108,7 +108,7 @@ class LostAnswersIT {
                     n3.close();
 
                     CompletableFuture<Answer> answer =
-                            replica(n1).order(new RegisterClientCommand(0, UUID.randomUUID()));
+                            replica(n1).submit(new RegisterClientCommand(0, UUID.randomUUID()));
                     // Once n2 finds its disk overdue, n1 has no quorum and steps down.
                     assertThatThrownBy(() -> answer.get(RESENT_SECONDS, TimeUnit.SECONDS))
                             .isInstanceOfAny(TimeoutException.class, ExecutionException.class);
@@ -218,7 +218,7 @@ class LostAnswersIT {
     private static long write(RaftNode leader) throws Exception {
         Answer answer =
                 replica(leader)
-                        .order(new RegisterClientCommand(0, UUID.randomUUID()))
+                        .submit(new RegisterClientCommand(0, UUID.randomUUID()))
                         .get(20, TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Registered.class);
         return lastIndex(division(leader));

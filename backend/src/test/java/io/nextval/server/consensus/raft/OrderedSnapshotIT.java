@@ -51,7 +51,7 @@ class OrderedSnapshotIT {
             GroupStateMachine machine = Objects.requireNonNull(replica.machine());
             for (int i = 1; i <= 4; i++) {
                 Answer answer =
-                        replica.order(new RegisterClientCommand(0, UUID.randomUUID()))
+                        replica.submit(new RegisterClientCommand(0, UUID.randomUUID()))
                                 .get(20, TimeUnit.SECONDS);
                 assertThat(answer).isInstanceOf(Answer.Registered.class);
                 long applied = machine.getLastAppliedTermIndex().getIndex();

@@ -109,7 +109,7 @@ class ReopenIT {
                 .pollInterval(Duration.ofMillis(10))
                 .until(replica::leading);
         Answer answer =
-                replica.order(new RegisterClientCommand(0, UUID.randomUUID()))
+                replica.submit(new RegisterClientCommand(0, UUID.randomUUID()))
                         .get(20, TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Registered.class);
         return Objects.requireNonNull(replica.machine());

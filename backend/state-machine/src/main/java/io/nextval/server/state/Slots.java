@@ -1,6 +1,9 @@
 package io.nextval.server.state;
 
+import io.nextval.wire.SlotRun;
+
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The slot of a sequence: FNV-1a (64 bits) over the UTF-8 of the schema, a zero byte and the UTF-8
@@ -45,5 +48,15 @@ public final class Slots {
         h *= 0xC4CE_B9FE_1A85_EC53L;
         h ^= h >>> 33;
         return h;
+    }
+
+    /** The group that owns a slot in this map; -1 if the slot is not assigned. */
+    public static int owner(List<SlotRun> map, int slot) {
+        for (SlotRun run : map) {
+            if (run.firstSlot() <= slot && slot <= run.lastSlot()) {
+                return run.group();
+            }
+        }
+        return -1;
     }
 }

@@ -55,13 +55,8 @@ public final class TaskCommands {
 
     /** The group that owns the sequence's slot; none before the slots were given away. */
     private static List<Integer> owners(Target sequence, List<SlotRun> slots) {
-        int slot = Slots.of(sequence.schema(), sequence.name());
-        for (SlotRun run : slots) {
-            if (run.firstSlot() <= slot && slot <= run.lastSlot()) {
-                return List.of(run.group());
-            }
-        }
-        return List.of();
+        int group = Slots.owner(slots, Slots.of(sequence.schema(), sequence.name()));
+        return group < 0 ? List.of() : List.of(group);
     }
 
     private static Map<Integer, Command> createSteps(

@@ -102,11 +102,11 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
 
     private String admit(AdmitNodeCommand command) {
         try {
-            if (!groups.get(0).allRead(command).get(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            if (!groups.get(0).allSupport(command).get(WAIT_SECONDS, TimeUnit.SECONDS)) {
                 return LATER
                         + " not all its nodes were seen yet in a version that lets others join";
             }
-            Answer answer = groups.get(0).order(command).get(WAIT_SECONDS, TimeUnit.SECONDS);
+            Answer answer = groups.get(0).submit(command).get(WAIT_SECONDS, TimeUnit.SECONDS);
             return answer instanceof Answer.Rejected no ? PeerRequests.text(no) : YES;
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("{} could not be admitted yet", command.node().id(), e);

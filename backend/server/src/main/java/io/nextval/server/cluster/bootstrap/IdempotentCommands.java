@@ -25,7 +25,7 @@ final class IdempotentCommands {
 
     /** Proposes a command to a group; returns null if no answer arrives in time. */
     static @Nullable Answer propose(GroupReplica replica, Command command) {
-        Answer answer = await(replica.order(command));
+        Answer answer = await(replica.submit(command));
         if (answer != null) {
             LOG.info("group {}: {}", replica.group(), command);
         }

@@ -77,7 +77,7 @@ public final class NodeRegistration {
         boolean changed =
                 catalog.state().knownNodes().stream()
                         .anyMatch(n -> n.record().equals(record) && !n.zone().equals(zone));
-        if (changed && catalog.allRead(command).getNow(false)) {
+        if (changed && catalog.allSupport(command).getNow(false)) {
             var unused = IdempotentCommands.propose(catalog, command);
         }
     }

@@ -71,7 +71,7 @@ public final class SlotAssigner {
     private static void rememberDrops(GroupReplica replica, boolean waits) {
         Command command = new RememberDropsCommand();
         if (!replica.state().remembersDrops()) {
-            CompletableFuture<Boolean> supported = replica.allRead(command);
+            CompletableFuture<Boolean> supported = replica.allSupport(command);
             if (waits
                     ? Boolean.TRUE.equals(IdempotentCommands.await(supported))
                     : supported.getNow(false)) {

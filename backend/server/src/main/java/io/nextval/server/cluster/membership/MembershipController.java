@@ -342,7 +342,7 @@ public final class MembershipController implements AutoCloseable {
                             .allMatch(in -> in.settled() && !in.has(peer))) {
                 LOG.info("node {} has left the cluster", node.record().id());
                 var unused =
-                        catalog.order(
+                        catalog.submit(
                                 new ForgetNodeCommand(
                                         node.record().id(), node.record().incarnation()));
             }

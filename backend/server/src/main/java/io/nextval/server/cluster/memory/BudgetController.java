@@ -158,7 +158,7 @@ public final class BudgetController implements AutoCloseable {
             }
             proposals.keysBefore = keys;
             proposals.latest =
-                    replica.order(
+                    replica.submit(
                             new SetBudgetCommand(
                                     next.heapBytes(), limit, next.sideBytes(), ceiling));
         }

@@ -54,7 +54,7 @@ final class HeapSurvey {
      */
     long poll() {
         long loggedBytes = catalog.state().memory().budget().heapBytes();
-        if (loggedBytes == 0 && !catalog.allRead(ANY_BUDGET).getNow(false)) {
+        if (loggedBytes == 0 && !catalog.allSupport(ANY_BUDGET).getNow(false)) {
             return 0;
         }
         long now = System.nanoTime();
@@ -81,7 +81,7 @@ final class HeapSurvey {
                 staying.remove(node.record().id());
             }
         }
-        boolean allRead = true;
+        boolean allSupport = true;
         for (Map.Entry<String, CompletableFuture<String>> entry : round.entrySet()) {
             String node = entry.getKey();
             String text = entry.getValue().exceptionally(silent -> null).join();
@@ -90,12 +90,12 @@ final class HeapSurvey {
                 readers.add(node);
             } else if (text != null) {
                 readers.remove(node); // it is of an older version, or has only just started
-                allRead = false;
+                allSupport = false;
             } else if (staying.contains(node) && !catalog.members().contains(node)) {
-                allRead &= readers.contains(node); // allRead above asks the voters only
+                allSupport &= readers.contains(node); // allSupport above asks the voters only
             }
         }
         long bytes = smallest.update(staying, answers, logged, now);
-        return logged != 0 || allRead ? bytes : 0;
+        return logged != 0 || allSupport ? bytes : 0;
     }
 }

@@ -25,7 +25,7 @@ public final class FeatureDiscovery {
         long now = System.nanoTime();
         if (now - askNotBefore > 0) {
             askNotBefore = now + PERIOD_NANOS;
-            raft.replicas().get(0).learnWhatAllRead();
+            raft.replicas().get(0).discoverFeatures();
         }
     }
 }

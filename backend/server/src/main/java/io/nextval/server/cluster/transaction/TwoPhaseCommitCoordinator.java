@@ -109,7 +109,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
 
     private boolean prepare(TaskInfo task) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        for (Answer answer : order(TaskCommands.prepareCommands(task, catalog.state().slots()))) {
+        for (Answer answer : submit(TaskCommands.prepareCommands(task, catalog.state().slots()))) {
             if (!(answer instanceof Answer.Prepared prepared)) {
                 LOG.debug("task {}: a group cannot prepare yet: {}", task.id(), answer);
                 return false;
@@ -121,7 +121,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
     }
 
     private boolean finish(TaskInfo task) throws InterruptedException {
-        List<Answer> answers = order(TaskCommands.finishCommands(task, catalog.state().slots()));
+        List<Answer> answers = submit(TaskCommands.finishCommands(task, catalog.state().slots()));
         if (answers.isEmpty() || !answers.stream().allMatch(Answer.Done.class::isInstance)) {
             LOG.debug("task {}: a group cannot finish yet: {}", task.id(), answers);
             return false;
@@ -136,13 +136,13 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
     }
 
     private List<Answer> proposeToCatalog(Command command) throws InterruptedException {
-        return order(Map.of(catalog.group(), command));
+        return submit(Map.of(catalog.group(), command));
     }
 
     /** Proposes the commands and returns the answers by group number; empty if any is missing. */
-    private List<Answer> order(Map<Integer, Command> commands) throws InterruptedException {
+    private List<Answer> submit(Map<Integer, Command> commands) throws InterruptedException {
         List<CompletableFuture<Answer>> pending = new ArrayList<>();
-        commands.forEach((group, command) -> pending.add(replicas.get(group).order(command)));
+        commands.forEach((group, command) -> pending.add(replicas.get(group).submit(command)));
         List<Answer> answers = new ArrayList<>();
         try {
             for (CompletableFuture<Answer> answer : pending) {

@@ -25,7 +25,7 @@ final class DiskCheck {
 
     /** Writes a barrier that no read waits for. Never blocks. */
     static void write(GroupReplica replica) {
-        CompletableFuture<Answer> unused = replica.order(new BarrierCommand(0, 0));
+        CompletableFuture<Answer> unused = replica.submit(new BarrierCommand(0, 0));
     }
 
     /**

@@ -65,7 +65,7 @@ public final class GroupReplica implements AutoCloseable {
     private final LogTimes times;
     private volatile @Nullable GroupStateMachine machine;
     private volatile long leadingSinceNanos;
-    private volatile boolean handingOver;
+    private volatile boolean transferringLeadership;
 
     /**
      * @param nodes all nodes with their current addresses
@@ -83,7 +83,7 @@ public final class GroupReplica implements AutoCloseable {
         this.meters = new GroupMeters(group);
         this.times = new LogTimes(meters.syncs(), this::committed);
         this.proposer = new Proposer(this::onLoop, this::append);
-        this.reads = new LinearizableReads(group, this::order);
+        this.reads = new LinearizableReads(group, this::submit);
         this.link =
                 new LeaderLink(
                         group, peerCapabilities, peers -> PeerClient.ordering(groupId, peers, tls));
@@ -181,8 +181,8 @@ public final class GroupReplica implements AutoCloseable {
     /** Whether the group has no usable leader, including during a transfer from or to this node. */
     private boolean leaderless() {
         RaftServer.Division d = division;
-        if (d == null || handingOver || proposer.leading()) {
-            return handingOver;
+        if (d == null || transferringLeadership || proposer.leading()) {
+            return transferringLeadership;
         }
         RaftPeerId known = d.getInfo().getLeaderId();
         return known == null
@@ -200,8 +200,8 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /** Called when this node begins or ends a transfer of its leadership. */
-    void handingOver(boolean begun) {
-        handingOver = begun;
+    void transferringLeadership(boolean begun) {
+        transferringLeadership = begun;
         if (!begun) {
             leaderWaitQueue.releaseAll();
         }
@@ -213,7 +213,7 @@ public final class GroupReplica implements AutoCloseable {
      * on a thread that must not block. It fails with {@link GroupUnavailableException} if the
      * outcome is unknown; the command may then still be applied.
      */
-    public CompletableFuture<Answer> order(Command command) {
+    public CompletableFuture<Answer> submit(Command command) {
         if (proposer.leading()) {
             InternalProposal proposal = new InternalProposal(group, command);
             proposer.offer(proposal);
@@ -241,21 +241,21 @@ public final class GroupReplica implements AutoCloseable {
      * Whether every voter supports the command, see {@link Feature}. For a command that removes a
      * node, that node is not asked, because it may be dead.
      */
-    public CompletableFuture<Boolean> allRead(Command command) {
+    public CompletableFuture<Boolean> allSupport(Command command) {
         RaftServer.Division d = division;
         Feature feature = command.feature();
         if (d == null || state().knows(feature)) {
             return CompletableFuture.completedFuture(d != null);
         } else if (feature == Feature.STAMPS) {
-            return allReadStamps(d);
+            return allSupportStamps(d);
         } else if (feature == Feature.KEYS) {
             // Ask for stamps first, so that the first accounts of a new cluster have timestamps.
-            return allReadStamps(d)
+            return allSupportStamps(d)
                     .thenCompose(
                             yes ->
                                     yes
                                             ? CompletableFuture.completedFuture(true)
-                                            : link.allRead(feature, voters(), d.getId()));
+                                            : link.allSupport(feature, voters(), d.getId()));
         }
         Command asked = command.withoutUser();
         String leaving = asked instanceof RemoveNodeCommand remove ? remove.node() : "";
@@ -265,11 +265,11 @@ public final class GroupReplica implements AutoCloseable {
                         .stream()
                                 .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
                                 .toList();
-        return link.allRead(feature, staying, d.getId());
+        return link.allSupport(feature, staying, d.getId());
     }
 
-    private CompletableFuture<Boolean> allReadStamps(RaftServer.Division d) {
-        return link.allRead(Feature.STAMPS, votersAndLearners(), d.getId())
+    private CompletableFuture<Boolean> allSupportStamps(RaftServer.Division d) {
+        return link.allSupport(Feature.STAMPS, votersAndLearners(), d.getId())
                 .thenApply(
                         yes -> {
                             if (yes) {
@@ -283,7 +283,7 @@ public final class GroupReplica implements AutoCloseable {
      * Asks the voters which features they support, so that the answer is known even if one is down
      * when a feature is first used. Skips answers that are already known.
      */
-    public void learnWhatAllRead() {
+    public void discoverFeatures() {
         RaftServer.Division d = division;
         CompletableFuture<Boolean> known = CompletableFuture.completedFuture(d != null);
         for (Feature feature : Feature.NEGOTIATED) {
@@ -291,7 +291,7 @@ public final class GroupReplica implements AutoCloseable {
                     known.thenCompose(
                             yes ->
                                     yes && d != null
-                                            ? link.allRead(feature, voters(), d.getId())
+                                            ? link.allSupport(feature, voters(), d.getId())
                                             : CompletableFuture.completedFuture(false));
         }
     }

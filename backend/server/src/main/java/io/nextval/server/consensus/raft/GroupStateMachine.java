@@ -253,7 +253,7 @@ final class GroupStateMachine extends BaseStateMachine {
             batch.begun(context);
         } else if (!PeerRequests.acceptable(
                 request.getMessage().getContent(),
-                command -> replica.allRead(command).getNow(false))) {
+                command -> replica.allSupport(command).getNow(false))) {
             context.setException(
                     new IOException("only nodes of this cluster may write to its log"));
         }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A proposal that the node itself makes, with its answer as a future. Created by {@link
- * GroupReplica#order}; thread-safe.
+ * GroupReplica#submit}; thread-safe.
  */
 final class InternalProposal implements Proposal {
     private final int group;

@@ -88,7 +88,7 @@ final class LeaderLink implements AutoCloseable {
      *
      * @param self the member that asks, and reads them
      */
-    CompletableFuture<Boolean> allRead(
+    CompletableFuture<Boolean> allSupport(
             Feature feature, Collection<RaftPeer> peers, RaftPeerId self) {
         Set<RaftPeerId> others =
                 peers.stream()
@@ -105,7 +105,7 @@ final class LeaderLink implements AutoCloseable {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return call(peers, client -> allRead(feature, members, client));
+                        return call(peers, client -> allSupport(feature, members, client));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -113,7 +113,7 @@ final class LeaderLink implements AutoCloseable {
                 senders);
     }
 
-    private static boolean allRead(
+    private static boolean allSupport(
             Feature feature, Collection<RaftPeerId> members, PeerClient client) throws IOException {
         for (RaftPeerId member : members) {
             if (!client.reads(feature, member)) {
@@ -126,7 +126,7 @@ final class LeaderLink implements AutoCloseable {
     private void deliver(
             Command command, Collection<RaftPeer> peers, CompletableFuture<Answer> answer) {
         try {
-            answer.complete(call(peers, client -> client.order(command)));
+            answer.complete(call(peers, client -> client.submit(command)));
         } catch (IOException | RuntimeException e) {
             answer.completeExceptionally(
                     new GroupUnavailableException(

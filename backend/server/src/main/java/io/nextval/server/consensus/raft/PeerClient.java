@@ -56,7 +56,7 @@ public final class PeerClient implements AutoCloseable {
         return new PeerClient(RaftGroupId.randomId(), peers, tls);
     }
 
-    /** A client that is quick to try another peer, for {@link #order}. */
+    /** A client that is quick to try another peer, for {@link #submit}. */
     static PeerClient ordering(RaftGroupId group, Collection<RaftPeer> peers, ServerTls tls) {
         RaftProperties properties = RaftSettings.client();
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, REQUEST_TIMEOUT);
@@ -136,7 +136,7 @@ public final class PeerClient implements AutoCloseable {
     public String tell(Command command) throws IOException {
         RaftClientReply reply;
         try {
-            reply = client.io().send(PeerRequests.order(command));
+            reply = client.io().send(PeerRequests.submit(command));
         } catch (RuntimeException e) {
             throw new IOException("the catalog does not answer: " + e.getMessage(), e);
         }
@@ -151,8 +151,8 @@ public final class PeerClient implements AutoCloseable {
      *
      * @throws IOException if no leader could be reached, or if it is not known what became of it
      */
-    Answer order(Command command) throws IOException {
-        RaftClientReply reply = client.io().send(PeerRequests.order(command));
+    Answer submit(Command command) throws IOException {
+        RaftClientReply reply = client.io().send(PeerRequests.submit(command));
         if (!reply.isSuccess()) {
             throw new IOException(String.valueOf(reply.getException()));
         }

@@ -44,12 +44,12 @@ public final class PeerRequests {
     private PeerRequests() {}
 
     /** Asks a group to apply a barrier or a step of a task; send it as a write. */
-    static Message order(Command command) {
+    static Message submit(Command command) {
         return message(BatchCodec.encode(new Batch(0, List.of(command))));
     }
 
     /**
-     * The answer to {@link #order}.
+     * The answer to {@link #submit}.
      *
      * @throws CommandFormatException if it is none
      */
@@ -108,14 +108,14 @@ public final class PeerRequests {
     /**
      * Whether another node may write this to the log.
      *
-     * @param allRead whether all members are known to read such commands; after a no the other node
-     *     tries again
+     * @param allSupport whether all members are known to read such commands; after a no the other
+     *     node tries again
      */
-    static boolean acceptable(ByteString content, Predicate<Command> allRead) {
+    static boolean acceptable(ByteString content, Predicate<Command> allSupport) {
         try {
             for (Command command : BatchCodec.decode(content.asReadOnlyByteBuffer()).commands()) {
                 if (!isOfNodes(command)
-                        || (command.feature() != Feature.BASE && !allRead.test(command))) {
+                        || (command.feature() != Feature.BASE && !allSupport.test(command))) {
                     return false;
                 }
             }

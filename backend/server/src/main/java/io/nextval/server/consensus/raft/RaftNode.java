@@ -413,7 +413,7 @@ public final class RaftNode implements AutoCloseable {
         if (peer.isEmpty() || !DiskCheck.passes(replica, target)) {
             return false;
         }
-        replica.handingOver(true);
+        replica.transferringLeadership(true);
         try {
             RaftClientReply reply =
                     server.transferLeadership(
@@ -433,7 +433,7 @@ public final class RaftNode implements AutoCloseable {
                     e.toString());
             return false;
         } finally {
-            replica.handingOver(false);
+            replica.transferringLeadership(false);
         }
     }
 

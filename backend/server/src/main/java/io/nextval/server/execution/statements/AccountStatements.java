@@ -259,7 +259,7 @@ final class AccountStatements {
     private CompletableFuture<Frame> settled(
             AccountCall call, SequenceName name, PlanningContext context) {
         int slot = Slots.of(name.schema(), name.name());
-        int group = ReferenceCheck.group(view.topology().slots(), slot);
+        int group = Slots.owner(view.topology().slots(), slot);
         GroupReplica replica = view.replica(group);
         if (replica == null) {
             return CompletableFuture.completedFuture(

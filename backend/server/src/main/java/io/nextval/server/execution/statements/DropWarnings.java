@@ -72,8 +72,7 @@ final class DropWarnings {
                         .distinct()
                         .filter(
                                 name ->
-                                        ReferenceCheck.group(
-                                                        slots, Slots.of(name.schema(), name.name()))
+                                        Slots.owner(slots, Slots.of(name.schema(), name.name()))
                                                 == replica.group())
                         .toList();
         return here.isEmpty()

@@ -138,7 +138,7 @@ final class NumberForStatement {
                     SelectPlanner.name(number.sequence(), texts(number, request.parameters()));
             String schema = Schemas.nameOf(name, request.schema());
             int slot = Slots.of(schema, name.name());
-            int group = ReferenceCheck.group(view.topology().slots(), slot);
+            int group = Slots.owner(view.topology().slots(), slot);
             if (view.replica(group) == null) {
                 return new StatementRouter.Answered(
                         new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));

@@ -178,7 +178,7 @@ final class ReferenceCheck {
         for (Asked one : asked) {
             SequenceRef sequence = one.sequence();
             if (sequence != null) {
-                int group = group(slots, sequence.slot());
+                int group = Slots.owner(slots, sequence.slot());
                 GroupReplica replica = view.replica(group);
                 if (replica == null) {
                     return CompletableFuture.completedFuture(
@@ -247,15 +247,5 @@ final class ReferenceCheck {
             }
         }
         return otherwise;
-    }
-
-    /** The group that owns a slot as far as this node knows, -1 if it does not know. */
-    static int group(List<SlotRun> slots, int slot) {
-        for (SlotRun run : slots) {
-            if (run.firstSlot() <= slot && slot <= run.lastSlot()) {
-                return run.group();
-            }
-        }
-        return -1;
     }
 }

@@ -171,13 +171,7 @@ public final class ClusterSource implements QuerySource {
     }
 
     private static int owner(List<SlotRun> slots, QualifiedName name) {
-        int slot = Slots.of(String.valueOf(name.schema()), name.name());
-        for (SlotRun run : slots) {
-            if (run.firstSlot() <= slot && slot <= run.lastSlot()) {
-                return run.group();
-            }
-        }
-        return -1;
+        return Slots.owner(slots, Slots.of(String.valueOf(name.schema()), name.name()));
     }
 
     private CompletableFuture<List<SequenceRow>> sequences(

@@ -80,9 +80,9 @@ class PeerRequestsTest {
         assertThat(PeerRequests.answer(PeerRequests.whoIs("n3"))).isNull();
     }
 
-    private static boolean acceptable(Command command, boolean allRead) {
-        ByteString content = PeerRequests.order(command).getContent();
-        return PeerRequests.acceptable(content, kind -> allRead);
+    private static boolean acceptable(Command command, boolean allSupport) {
+        ByteString content = PeerRequests.submit(command).getContent();
+        return PeerRequests.acceptable(content, kind -> allSupport);
     }
 
     private static String refusal(Batch batch, List<Answer> answers) {
