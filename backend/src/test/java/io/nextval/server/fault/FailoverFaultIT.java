@@ -49,7 +49,8 @@ class FailoverFaultIT {
                 .anySatisfy(
                         node ->
                                 assertThat(node.errors())
-                                        .contains(leader.id() + " has ended, standing for"));
+                                        .contains(
+                                                leader.id() + " has exited; starting an election"));
     }
 
     /** All nodes in turn, as for an upgrade: each hands its leads over before it closes. */

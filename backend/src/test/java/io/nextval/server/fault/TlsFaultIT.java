@@ -150,7 +150,7 @@ class TlsFaultIT {
                 .until(
                         () ->
                                 refusals(node).stream()
-                                        .anyMatch(line -> line.contains("does not support TLS")));
+                                        .anyMatch(line -> line.contains("does not use TLS")));
     }
 
     @Test
