@@ -21,6 +21,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 /** The commands of the command line that connect, at a node that wants a login. */
@@ -34,6 +35,8 @@ final class LoginCommandIT {
     @TempDir private Path directory = Path.of("");
 
     private int run(String... args) {
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
         Streams streams =
                 new Streams(
                         new BufferedReader(new StringReader("")),
@@ -64,7 +67,13 @@ final class LoginCommandIT {
             assertThat(run("sql", login, "-c", "SELECT current_user")).isZero();
             assertThat(out.toString()).contains("boss");
             assertThat(run("status", url)).isEqualTo(1);
-            assertThat(err.toString()).contains("no node of the URL is reachable").contains("28");
+            assertThat(err.toString()).contains("(28000)").contains("name the user with -U");
+            for (String command : List.of("status", "sql")) {
+                assertThat(run(command, url, "-U", "boss")).isNotZero();
+                assertThat(err.toString()).contains("-W, --password-file or NEXTVAL_PASSWORD");
+                assertThat(run(command, url + "?tlsRootCrt=ca.pem")).isEqualTo(2);
+                assertThat(err.toString()).contains("unknown connection property 'tlsRootCrt'");
+            }
             assertThat(run("status", "-U", "boss", url + "?password=wrong")).isEqualTo(1);
             assertThat(err.toString())
                     .contains("password authentication failed for user \"boss\" (28P01)")
@@ -72,6 +81,34 @@ final class LoginCommandIT {
             assertThat(run("sql", url + "?user=boss&password=wrong", "-c", "SELECT 1"))
                     .isEqualTo(4);
             assertThat(err.toString()).doesNotContain("wrong");
+        }
+    }
+
+    @Test
+    void theUserOptionReplacesTheUserAndThePasswordOfTheUrl() throws Exception {
+        try (Node node = start()) {
+            String login = node.clientAddress() + "?user=boss&password=top%26secret";
+            assertThat(run("sql", login, "-c", "CREATE USER auditor PASSWORD 'other'")).isZero();
+            String file = Files.writeString(directory.resolve("auditor"), "other\n").toString();
+
+            assertThat(
+                            run(
+                                    "sql",
+                                    login,
+                                    "-U",
+                                    "auditor",
+                                    "--password-file",
+                                    file,
+                                    "-c",
+                                    "SELECT current_user"))
+                    .as(err.toString())
+                    .isZero();
+            assertThat(out.toString()).contains("auditor").doesNotContain("boss");
+            assertThat(run("status", login, "-U", "auditor", "--password-file", file))
+                    .as(err.toString())
+                    .isZero();
+            assertThat(run("sql", login, "-U", "auditor", "-c", "SELECT 1")).isEqualTo(4);
+            assertThat(run("sql", login, "-U", "boss", "-c", "SELECT 1")).isZero();
         }
     }
 }

@@ -37,7 +37,7 @@ final class ConnectionOptions {
     @Option(
             names = {"-U", "--user"},
             paramLabel = "NAME",
-            description = "User to connect as.")
+            description = "User to connect as, in place of the URL's.")
     private @Nullable String user;
 
     Target target(@Nullable String password, Map<String, String> environment) {
@@ -72,7 +72,14 @@ final class ConnectionOptions {
         }
         return new StartupException(
                 StartupException.EXIT_ADDRESS,
-                "cannot connect to " + target.shownUrl() + ": " + message + " (" + state + ")",
+                "cannot connect to "
+                        + target.shownUrl()
+                        + ": "
+                        + message
+                        + " ("
+                        + state
+                        + ")"
+                        + target.credentialsHint(state),
                 e);
     }
 }

@@ -27,8 +27,7 @@ import java.util.concurrent.Callable;
         description = {
             "Back up a cluster as a SQL script.",
             "The dump contains users, schemas, sequences, idempotency keys and"
-                    + " accounts. Restore it with nextval sql -f into an empty cluster, or with"
-                    + " nextval import --from into a cluster in use.",
+                    + " accounts. Restore it with nextval import --from.",
             "Requires a superuser. The dump contains password verifiers, so store it" + " securely."
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -1,6 +1,5 @@
 package io.nextval.server.cli;
 
-import io.nextval.server.cli.connect.Passwords;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.console.Console;
 import io.nextval.server.cli.console.Output;
@@ -103,13 +102,7 @@ final class SqlCommand implements Callable<Integer> {
             description = "Print nothing for statements that return no rows.")
     private boolean quiet;
 
-    @Option(
-            names = {"-W", "--password"},
-            converter = PasswordPromptOption.class,
-            description =
-                    "Prompt for the password. By default the password comes from"
-                            + " NEXTVAL_PASSWORD.")
-    private boolean askForPassword;
+    @Mixin private PasswordOptions passwords = new PasswordOptions();
 
     SqlCommand(Streams streams, Map<String, String> environment) {
         this.streams = streams;
@@ -119,7 +112,8 @@ final class SqlCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SQLException {
         ScriptFile.check(files, encoding);
-        Target target = connection.target(password(), environment);
+        Target target =
+                connection.target(passwords.get("Password: ", streams, environment), environment);
         Display display = new Display().format(format).timing(timing).quiet(quiet);
         try (SqlSession session = open(target, display, streams, environment)) {
             session.encoding(encoding);
@@ -181,15 +175,5 @@ final class SqlCommand implements Callable<Integer> {
         } catch (SQLException e) {
             throw ConnectionOptions.connectionFailure(target, e);
         }
-    }
-
-    private @Nullable String password() {
-        return Passwords.get(
-                askForPassword,
-                "Password: ",
-                null,
-                ConnectionOptions.PASSWORD_VARIABLE,
-                streams,
-                environment);
     }
 }

@@ -28,10 +28,7 @@ import java.util.concurrent.Callable;
 /** {@code nextval status}: prints the health of a cluster, once or repeatedly. */
 @Command(
         name = "status",
-        description = {
-            "Show the health of a cluster: nodes, Raft groups, throughput and problems.",
-            "The password comes from the URL or from NEXTVAL_PASSWORD."
-        },
+        description = "Show the health of a cluster: nodes, Raft groups, throughput and problems.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The cluster is healthy.",
@@ -46,6 +43,7 @@ final class StatusCommand implements Callable<Integer> {
     private final Map<String, String> environment;
 
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
+    @Mixin private PasswordOptions passwords = new PasswordOptions();
 
     @Option(
             names = {"-w", "--watch"},
@@ -85,8 +83,9 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Target target = connection.target(null, environment);
-        try (StatusPoller poller = new StatusPoller(target.url(), target.user(), environment)) {
+        Target target =
+                connection.target(passwords.get("Password: ", streams, environment), environment);
+        try (StatusPoller poller = new StatusPoller(target)) {
             Duration interval = watchInterval;
             if (interval == null) {
                 return exitCode(

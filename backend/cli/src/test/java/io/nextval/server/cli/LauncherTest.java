@@ -139,7 +139,7 @@ final class LauncherTest {
         assertThat(run("status", "jdbc:nextval://127.0.0.1:1")).isEqualTo(1);
         assertThat(err.toString())
                 .startsWith(
-                        "nextval: no node of the URL is reachable (127.0.0.1:1:"
+                        "nextval: cannot connect to any node of the URL (127.0.0.1:1:"
                                 + " Connection refused");
     }
 }

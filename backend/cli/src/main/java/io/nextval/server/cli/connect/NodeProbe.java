@@ -9,7 +9,6 @@ import io.nextval.wire.Topology;
 import io.nextval.wire.Welcome;
 
 import java.io.IOException;
-import java.util.Map;
 
 /**
  * Asks one node over the wire who it is and how it sees the cluster, by the driver's own way to
@@ -37,6 +36,6 @@ public record NodeProbe(Welcome welcome, Topology topology) {
 
     /** The topology as a node of this machine sees it that wants no login. */
     public static Topology topology(HostPort address) throws IOException {
-        return of(address, ProbeSettings.of("", null, Map.of())).topology();
+        return of(address, ProbeSettings.of(Target.of(null, null, null))).topology();
     }
 }

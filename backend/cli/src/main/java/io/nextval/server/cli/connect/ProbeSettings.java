@@ -4,40 +4,36 @@ import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Password;
 import io.nextval.client.tls.TlsSettings;
+import io.nextval.jdbc.NextvalDriver;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.config.StartupException;
 
-import org.jspecify.annotations.Nullable;
-
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
+import java.util.Objects;
 
-/** How to ask a single node: the user, the password and the TLS of a URL of ours. */
+/** Derives the settings for a connection to a single node from the cluster's {@link Target}. */
 public final class ProbeSettings {
     private static final int TIMEOUT_MILLIS = 3_000;
-    private static final String PASSWORD_VARIABLE = "NEXTVAL_PASSWORD";
 
     private ProbeSettings() {}
 
     /**
-     * Reads them.
+     * Returns the target's user, password and TLS settings, with short timeouts.
      *
-     * @param user wins over that of the URL; null if nobody says it
+     * @throws StartupException if the URL has a property that the driver does not know
      */
-    public static ClientSettings of(
-            String url, @Nullable String user, Map<String, String> environment) {
-        Map<String, String> given = properties(url);
-        String password = given.getOrDefault("password", environment.get(PASSWORD_VARIABLE));
+    public static ClientSettings of(Target cluster) {
+        Map<String, String> given = ClusterUrl.properties(cluster.url());
+        given.keySet().forEach(ProbeSettings::checkKnown);
+        String password = given.getOrDefault("password", cluster.password());
         return new ClientSettings(
                 List.of(),
                 null,
-                user == null ? given.getOrDefault("user", "") : user,
+                given.getOrDefault("user", Objects.requireNonNullElse(cluster.user(), "")),
                 password == null ? Password.NONE : Password.of(password),
                 "nextval-cli/" + ServerVersion.current(),
                 new TlsSettings(
@@ -52,22 +48,24 @@ public final class ProbeSettings {
                 true);
     }
 
-    /** The same for a connection of the driver that finds the cluster by this node. */
-    public static Target target(
-            HostPort node, String url, @Nullable String user, Map<String, String> environment) {
-        Map<String, String> given = properties(url);
-        String urlUser = given.remove("user");
-        String password = given.remove("password");
-        StringJoiner settings = new StringJoiner("&", "?", "");
-        given.forEach((key, value) -> settings.add(encoded(key) + '=' + encoded(value)));
-        return new Target(
-                ClusterUrl.PREFIX + node + settings,
-                user == null ? urlUser : user,
-                password == null ? environment.get(PASSWORD_VARIABLE) : password);
+    /** Returns a target like {@code cluster} whose URL names only this node. */
+    public static Target target(HostPort node, Target cluster) {
+        String query = ClusterUrl.query(ClusterUrl.properties(cluster.url()));
+        return new Target(ClusterUrl.PREFIX + node + query, cluster.user(), cluster.password());
     }
 
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    /** A misspelt TLS property would otherwise show up as a failed handshake. */
+    private static void checkKnown(String property) {
+        try {
+            if (Arrays.stream(new NextvalDriver().getPropertyInfo(null, null))
+                    .noneMatch(known -> known.name.equals(property))) {
+                throw new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "unknown connection property '" + property + "'; see docs/jdbc.md");
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("the driver does not list its properties", e);
+        }
     }
 
     private static TlsSettings.Mode mode(String text) {
@@ -83,31 +81,5 @@ public final class ProbeSettings {
                                     + text
                                     + "' for tls; allowed: verify-full, require or disable");
         };
-    }
-
-    /** What stands behind the question mark; the driver knows more than is used here. */
-    private static Map<String, String> properties(String url) {
-        Map<String, String> properties = new HashMap<>();
-        int question = url.indexOf('?');
-        if (question >= 0) {
-            for (String pair : url.substring(question + 1).split("&", -1)) {
-                int equals = pair.indexOf('=');
-                if (equals > 0) {
-                    properties.put(
-                            decoded(pair.substring(0, equals)),
-                            decoded(pair.substring(equals + 1)));
-                }
-            }
-        }
-        return properties;
-    }
-
-    private static String decoded(String text) {
-        try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw new StartupException(
-                    StartupException.EXIT_USAGE, "bad URL: " + e.getMessage(), e);
-        }
     }
 }

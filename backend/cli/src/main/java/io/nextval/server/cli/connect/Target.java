@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
@@ -32,10 +33,23 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
      * Makes a target of what a person gave.
      *
      * @param text a URL, or {@code host:port}; null for the default
+     * @param user replaces another user in the URL, whose password is then ignored too
      */
     public static Target of(
             @Nullable String text, @Nullable String user, @Nullable String password) {
-        return new Target(text == null ? DEFAULT_URL : url(text), user, password);
+        String url = text == null ? DEFAULT_URL : url(text);
+        return new Target(user == null ? url : withoutOtherUser(url, user), user, password);
+    }
+
+    /** The driver prefers the URL to the properties, so the URL must not name another user. */
+    private static String withoutOtherUser(String url, String user) {
+        Map<String, String> properties = ClusterUrl.properties(url);
+        if (properties.getOrDefault("user", user).equals(user)) {
+            return url;
+        }
+        properties.remove("user");
+        properties.remove("password");
+        return withoutQuery(url) + ClusterUrl.query(properties);
     }
 
     private static String url(String text) {
@@ -72,6 +86,20 @@ public record Target(String url, @Nullable String user, @Nullable String passwor
                     "the driver does not accept the URL " + shownUrl(), SqlState.UNABLE_TO_CONNECT);
         }
         return connection;
+    }
+
+    /** Returns advice to append to a failure with this SQLSTATE if credentials are missing. */
+    public String credentialsHint(@Nullable String sqlState) {
+        if (sqlState == null || !sqlState.startsWith("28")) {
+            return "";
+        }
+        Map<String, String> properties = ClusterUrl.properties(url);
+        if (user == null && !properties.containsKey("user")) {
+            return "; name the user with -U";
+        }
+        return password == null && !properties.containsKey("password")
+                ? "; give the password with -W, --password-file or NEXTVAL_PASSWORD"
+                : "";
     }
 
     /** The URL without what follows the question mark, where a password may be. */

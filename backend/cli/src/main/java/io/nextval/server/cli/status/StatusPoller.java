@@ -1,9 +1,11 @@
 package io.nextval.server.cli.status;
 
+import io.nextval.client.ClientException;
 import io.nextval.client.settings.ClientSettings;
 import io.nextval.server.cli.connect.ClusterUrl;
 import io.nextval.server.cli.connect.NodeProbe;
 import io.nextval.server.cli.connect.ProbeSettings;
+import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.config.HostPort;
@@ -16,7 +18,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
@@ -28,9 +29,7 @@ import java.util.concurrent.TimeUnit;
 public final class StatusPoller implements AutoCloseable {
     private static final long EXHAUSTION_REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    private final String url;
-    private final @Nullable String user;
-    private final Map<String, String> environment;
+    private final Target target;
     private final ClientSettings settings;
 
     /** The known node addresses; the one that responded last comes first. */
@@ -41,22 +40,21 @@ public final class StatusPoller implements AutoCloseable {
     private volatile @Nullable Connection connection;
     private String cluster = "";
 
-    public StatusPoller(String url, @Nullable String user, Map<String, String> environment) {
-        this.url = url;
-        this.user = user;
-        this.environment = environment;
-        this.settings = ProbeSettings.of(url, user, environment);
-        this.addresses = new LinkedHashSet<>(ClusterUrl.addresses(url));
+    public StatusPoller(Target target) {
+        this.target = target;
+        this.settings = ProbeSettings.of(target);
+        this.addresses = new LinkedHashSet<>(ClusterUrl.addresses(target.url()));
     }
 
     /**
      * Reads the current status.
      *
      * @param probeAll whether to also connect and log in to every node
-     * @throws StartupException if no node is reachable
+     * @throws StartupException if no node is reachable or accepts the credentials
      */
     public ClusterStatus poll(boolean probeAll) {
         StringJoiner failures = new StringJoiner("; ");
+        String hint = "";
         for (HostPort address : List.copyOf(addresses)) {
             try {
                 Connection open = connected(address);
@@ -68,11 +66,14 @@ public final class StatusPoller implements AutoCloseable {
             } catch (IOException | SQLException e) {
                 close();
                 failures.add(address + ": " + e.getMessage());
+                if (hint.isEmpty() && e.getCause() instanceof ClientException refusal) {
+                    hint = target.credentialsHint(refusal.sqlState());
+                }
             }
         }
         throw new StartupException(
                 StartupException.EXIT_FAILURE,
-                "no node of the URL is reachable (" + failures + ")");
+                "cannot connect to any node of the URL (" + failures + ")" + hint);
     }
 
     /** Like {@link #poll}, but reports an unreachable cluster as a problem in the status. */
@@ -116,7 +117,7 @@ public final class StatusPoller implements AutoCloseable {
         if (open == null) {
             // The driver retries for a long time; the probe fails fast.
             cluster = NodeProbe.of(address, settings).welcome().clusterId().toString();
-            open = ProbeSettings.target(address, url, user, environment).connect();
+            open = ProbeSettings.target(address, target).connect();
             connection = open;
         }
         return open;
@@ -125,7 +126,7 @@ public final class StatusPoller implements AutoCloseable {
     /** Remembers the addresses of all nodes, in case those in the URL fail. */
     private void remember(HostPort answered, ClusterStatus status) {
         Set<HostPort> known = new LinkedHashSet<>(Set.of(answered));
-        known.addAll(ClusterUrl.addresses(url));
+        known.addAll(ClusterUrl.addresses(target.url()));
         status.nodes().forEach(node -> known.add(HostPort.parse(node.address())));
         addresses = known;
     }

@@ -113,7 +113,7 @@ final class HealthChecks {
                     Kind.NO_LEADER,
                     name,
                     name + " has no leader",
-                    "a majority of its voters must be running and able to reach each"
+                    "an election takes a few seconds; if this lasts, a majority of its voters must be running and able to reach each"
                             + " other: "
                             + String.join(", ", group.members())
                             + "; if too many are permanently lost, use nextval recover: see"

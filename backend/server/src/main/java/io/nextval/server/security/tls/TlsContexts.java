@@ -4,6 +4,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.netty.util.NetUtil;
 import io.nextval.client.tls.Credentials;
 import io.nextval.client.tls.PemFile;
 import io.nextval.client.tls.TlsException;
@@ -123,6 +124,9 @@ record TlsContexts(
                             + ", but the other nodes reach this node at "
                             + host
                             + " and will refuse it; issue a certificate with subjectAltName = "
+                            + (NetUtil.createByteArrayFromIpAddressString(host) == null
+                                    ? "DNS:"
+                                    : "IP:")
                             + host);
         }
     }
