@@ -36,6 +36,22 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <!-- The manual links to these. Building them needs the whole source code. -->
+      <directory>${maven.multiModuleProjectDirectory}/examples</directory>
+      <outputDirectory>examples</outputDirectory>
+      <includes>
+        <include>README.md</include>
+        <include>*/README.md</include>
+        <include>*/*.sql</include>
+        <include>*/src/main/**</include>
+      </includes>
+      <excludes>
+        <exclude>harness/**</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <files>
     <file>
