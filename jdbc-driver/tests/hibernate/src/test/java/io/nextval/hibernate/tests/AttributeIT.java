@@ -150,7 +150,7 @@ final class AttributeIT {
 
     static Stream<Arguments> attributes() {
         return Stream.of(
-                Arguments.of(UuidNumber.class, "cannot give a number of java.util.UUID"),
+                Arguments.of(UuidNumber.class, "cannot generate a number of type java.util.UUID"),
                 Arguments.of(Versioned.class, "'@Version'"),
                 Arguments.of(Forgotten.class, "Forgotten.number"),
                 Arguments.of(InGetter.class, "InGetter.getNumber"),

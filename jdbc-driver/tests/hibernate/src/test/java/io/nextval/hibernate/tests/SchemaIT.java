@@ -125,7 +125,7 @@ final class SchemaIT {
                 "nextval.datasource is the DataSource of the entities");
         assertThatThrownBy(() -> build(Map.of(), WrongRow.class))
                 .isInstanceOf(HibernateException.class)
-                .hasMessageContaining("cannot give an id of java.lang.Double");
+                .hasMessageContaining("cannot generate an id of type java.lang.Double");
     }
 
     private void refuses(Map<String, ?> settings, String message) {
