@@ -111,6 +111,8 @@ final class LostGroupFaultIT {
             List<NodeProcess> two = cluster.nodes().subList(1, 3);
             recorder.fired("two killed", "exit codes " + cluster.killTogether(two));
         }
+        // If n4 leads group 1, it would bring n1 up to date until it steps down.
+        await("group 1 has no leader").atMost(LIMIT).until(() -> cluster.findLeader(1).isEmpty());
         cluster.node("n1").start();
         cluster.leaderOf(0);
         cluster.leaderOf(2);
