@@ -149,7 +149,7 @@ final class ListedNamesIT {
                 Connection second = DriverManager.getConnection(url)) {
             assertThat(first.getWarnings().getMessage())
                     .contains("public.parcels_id_seq", "public.Orders", "rename or drop")
-                    .doesNotContain("local");
+                    .doesNotContain("public.local");
             assertThat(logged).containsExactly(first.getWarnings().getMessage());
             first.clearWarnings();
             assertThat((Object) first.getWarnings()).isNull();

@@ -243,7 +243,7 @@ final class SharedSequencesIT {
             }
         }
         warnings.removeIf(warning -> warning.contains("\"parcels_seq\" does not exist, skipping"));
-        warnings.removeIf(warning -> warning.contains("but one of this name that was dropped"));
+        warnings.removeIf(warning -> warning.contains("but a dropped sequence of this name"));
         return warnings;
     }
 
