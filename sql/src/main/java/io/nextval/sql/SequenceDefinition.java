@@ -14,6 +14,7 @@ package io.nextval.sql;
  * @param ordered whether values are handed out in strict order across the cluster
  * @param keepKeysSeconds how long a key gets the same number again
  * @param accounts whether it is kept who drew which number
+ * @param numbering its series, periods and format
  */
 public record SequenceDefinition(
         DataType dataType,
@@ -25,7 +26,8 @@ public record SequenceDefinition(
         long cache,
         boolean ordered,
         long keepKeysSeconds,
-        boolean accounts) {
+        boolean accounts,
+        Numbering numbering) {
 
     /** KEEP KEYS if it is not said: 30 days. */
     public static final long KEEP_KEYS_SECONDS = 30 * 86_400L;
@@ -37,6 +39,32 @@ public record SequenceDefinition(
     /** Why accounts and numbers that come again exclude each other. */
     public static final String ACCOUNTS_WITH_CYCLE =
             "a sequence WITH ACCOUNTS cannot CYCLE: specify NO CYCLE, or WITHOUT ACCOUNTS";
+
+    /** A definition without series, periods and format. */
+    public SequenceDefinition(
+            DataType dataType,
+            long start,
+            long increment,
+            long minValue,
+            long maxValue,
+            boolean cycle,
+            long cache,
+            boolean ordered,
+            long keepKeysSeconds,
+            boolean accounts) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                Numbering.NONE);
+    }
 
     /** One that says nothing of keys and accounts. */
     public SequenceDefinition(
@@ -63,6 +91,6 @@ public record SequenceDefinition(
 
     /** Whether it has an option that came after the first release. */
     public boolean hasLaterOption() {
-        return keepKeysSeconds != KEEP_KEYS_SECONDS || accounts;
+        return keepKeysSeconds != KEEP_KEYS_SECONDS || accounts || !numbering.isNone();
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param ordered ORDER or NOORDER
  * @param keepKeysSeconds KEEP KEYS 'interval'
  * @param accounts WITH ACCOUNTS or WITHOUT ACCOUNTS
+ * @param numbering WITH SERIES, PER, TIME ZONE and FORMAT
  */
 public record SequenceOptions(
         @Nullable DataType dataType,
@@ -26,11 +27,38 @@ public record SequenceOptions(
         @Nullable Long cache,
         @Nullable Boolean ordered,
         @Nullable Long keepKeysSeconds,
-        @Nullable Boolean accounts) {
+        @Nullable Boolean accounts,
+        NumberingOptions numbering) {
 
     /** No option said: the default sequence. */
     public static final SequenceOptions NONE =
             new SequenceOptions(null, null, null, null, null, null, null, null);
+
+    /** Options without series, periods and format. */
+    public SequenceOptions(
+            @Nullable DataType dataType,
+            @Nullable Long start,
+            @Nullable Long increment,
+            @Nullable Bound minValue,
+            @Nullable Bound maxValue,
+            @Nullable Boolean cycle,
+            @Nullable Long cache,
+            @Nullable Boolean ordered,
+            @Nullable Long keepKeysSeconds,
+            @Nullable Boolean accounts) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                NumberingOptions.NONE);
+    }
 
     /** Some that say nothing of keys and accounts. */
     public SequenceOptions(
@@ -98,18 +126,23 @@ public record SequenceOptions(
                         keepKeysSeconds == null
                                 ? SequenceDefinition.KEEP_KEYS_SECONDS
                                 : keepKeysSeconds,
-                        accounts != null && accounts);
+                        accounts != null && accounts,
+                        numbering.applyTo(Numbering.NONE));
         if (definition.accounts() && !strict) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CACHE);
         } else if (definition.accounts() && definition.cycle()) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CYCLE);
+        }
+        String problem = definition.numbering().problem(definition);
+        if (problem != null) {
+            throw invalid(problem);
         }
         return definition;
     }
 
     /** Whether an option was said that came after the first release. */
     public boolean hasLaterOption() {
-        return keepKeysSeconds != null || accounts != null;
+        return keepKeysSeconds != null || accounts != null || !numbering.isNone();
     }
 
     private static long said(@Nullable Bound bound, long otherwise) {

@@ -13,6 +13,10 @@ public final class SqlState {
     public static final String MAY_BE_OLD = "01NV2";
     public static final String VOID_KEY = "01NV3";
     public static final String RECORDS_FORGOTTEN = "01NV4";
+
+    /** A new counter began after the margin of a restore. */
+    public static final String COUNTER_SKIPPED = "01NV5";
+
     public static final String WRONG_PARAMETER_COUNT = "07001";
     public static final String UNABLE_TO_CONNECT = "08001";
     public static final String CONNECTION_FAILURE = "08006";

@@ -4,6 +4,8 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterSequenceQuota;
@@ -32,11 +34,9 @@ import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.ShowVariable;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** Writes statements as canonical SQL, which parses back to an equal statement. */
 public final class StatementText {
@@ -91,6 +91,10 @@ public final class StatementText {
                     + (quota.accounts() == null
                             ? ""
                             : " ACCOUNTS " + AlterSequenceQuota.text(quota.accounts()));
+        } else if (statement instanceof AlterCounters alter) {
+            return CounterText.of(alter);
+        } else if (statement instanceof AdvanceCounters advance) {
+            return CounterText.of(advance);
         } else if (statement instanceof ShowKeys show) {
             return "SHOW KEYS PART " + show.part();
         } else if (statement instanceof ForDatabase of) {
@@ -191,7 +195,7 @@ public final class StatementText {
         if (options.accounts() != null) {
             text.append(options.accounts() ? " WITH ACCOUNTS" : " WITHOUT ACCOUNTS");
         }
-        return text.toString();
+        return text.append(options.numbering().toSql()).toString();
     }
 
     private static void bound(

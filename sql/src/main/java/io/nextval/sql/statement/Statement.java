@@ -13,6 +13,8 @@ public sealed interface Statement
                 AddAccounts,
                 AddHost,
                 AddKeys,
+                AdvanceCounters,
+                AlterCounters,
                 AlterSequence,
                 AlterSequenceOwner,
                 AlterUser,

@@ -1,8 +1,8 @@
 package io.nextval.server.command;
 
+import io.nextval.sql.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -13,17 +13,21 @@ import java.util.List;
  * Immutable.
  *
  * <pre>
- * text  := Base64 of: version u8 = 1 | check only | entry…
+ * text  := Base64 of: version u8 = 1, or 2 for a counter | check only | series and date, in version 2
+ *        | entry…
  * entry := kind u8, plus 16 if the drawer and 32 if the ender differs from the entry before
  *        | number and time of the draw, each as the distance from the entry before
  *        | time from the draw to the end | drawer and ender, if they differ | key | reason
- *        | last number and step, if skipped
+ *        | last number and step, if skipped | date of the document, in version 2
  * </pre>
  *
  * @param checkOnly whether the cluster only looks for conflicts, and changes nothing
+ * @param counter whose accounts these are; {@link CounterChoice#NONE} for a sequence without
+ *     counters
  */
-public record AccountBatch(boolean checkOnly, List<AccountEntry> entries) {
+public record AccountBatch(boolean checkOnly, CounterChoice counter, List<AccountEntry> entries) {
     private static final int VERSION = 1;
+    private static final int VERSION_OF_COUNTER = 2;
     private static final int ENTRIES_MAX = CommandLimits.TASK_NAMES_MAX;
     private static final int BYTES_MAX = 21_000;
     static final int TEXT_CHARS_MAX = BYTES_MAX / 3 * 4;
@@ -40,17 +44,29 @@ public record AccountBatch(boolean checkOnly, List<AccountEntry> entries) {
         entries = List.copyOf(entries);
     }
 
+    /** The accounts of a sequence without counters. */
+    public AccountBatch(boolean checkOnly, List<AccountEntry> entries) {
+        this(checkOnly, CounterChoice.NONE, entries);
+    }
+
     /** The texts that carry these entries; as many as the limits of a command require. */
     public List<String> pack() {
         List<String> texts = new ArrayList<>();
+        boolean ofCounter = !counter.equals(CounterChoice.NONE);
         for (int next = 0; next < entries.size(); ) {
             ByteWriter out = new ByteWriter(BYTES_MAX, CommandFormatException::new);
-            out.writeByte(VERSION);
+            out.writeByte(ofCounter ? VERSION_OF_COUNTER : VERSION);
             out.writeBoolean(checkOnly);
+            if (ofCounter) {
+                counter.write(out);
+            }
             int end = Math.min(entries.size(), next + ENTRIES_MAX);
             AccountEntry before = ORIGIN;
             for (; next < end && out.size() + ENTRY_BYTES_MAX <= BYTES_MAX; next++) {
                 write(out, entries.get(next), before);
+                if (ofCounter) {
+                    out.writeUnsigned(entries.get(next).day());
+                }
                 before = entries.get(next);
             }
             texts.add(Base64.getEncoder().encodeToString(out.toByteArray()));
@@ -92,16 +108,19 @@ public record AccountBatch(boolean checkOnly, List<AccountEntry> entries) {
      */
     public static AccountBatch unpack(String text) {
         ByteReader in = new ByteReader(decoded(text), AccountBatch::failure);
-        in.require(in.readByte("version") == VERSION, "an unknown version");
+        int version = in.readByte("version");
+        boolean ofCounter = version == VERSION_OF_COUNTER;
+        in.require(ofCounter || version == VERSION, "an unknown version");
         boolean checkOnly = in.readBoolean("check only");
+        CounterChoice counter = ofCounter ? CounterChoice.read(in) : CounterChoice.NONE;
         List<AccountEntry> entries = new ArrayList<>();
         AccountEntry before = ORIGIN;
         while (in.remaining() > 0) {
             in.require(entries.size() < ENTRIES_MAX, "too many accounts");
             before = read(in, before);
-            entries.add(before);
+            entries.add(ofCounter ? before.on((int) in.readUpTo(Days.MAX, "date")) : before);
         }
-        return new AccountBatch(checkOnly, entries);
+        return new AccountBatch(checkOnly, counter, entries);
     }
 
     private static ByteBuffer decoded(String text) {

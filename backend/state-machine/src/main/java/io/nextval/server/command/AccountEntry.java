@@ -1,11 +1,14 @@
 package io.nextval.server.command;
 
+import io.nextval.sql.Days;
+
 /**
  * One item of an {@link AccountBatch}. Users go by name, because ids differ between clusters. Times
  * are milliseconds since 1970, or 0 if unknown; an absent text is empty.
  *
  * @param last the last number of a {@link Kind#SKIPPED} range; otherwise {@code number}
  * @param step the distance between the numbers of such a range; otherwise 0
+ * @param day the date of the document, see {@link Days}
  */
 public record AccountEntry(
         Kind kind,
@@ -17,7 +20,8 @@ public record AccountEntry(
         String key,
         long endedMillis,
         String ender,
-        String reason) {
+        String reason,
+        int day) {
 
     /** What an entry says. The order is part of the format. */
     public enum Kind {
@@ -40,7 +44,8 @@ public record AccountEntry(
         Texts.check("reason", reason, CommandLimits.REASON_BYTES_MAX);
         boolean range = kind == Kind.SKIPPED || kind == Kind.MARGIN;
         boolean sound =
-                Batch.isWallTime(drawnMillis)
+                Days.isValid(day)
+                        && Batch.isWallTime(drawnMillis)
                         && Batch.isWallTime(endedMillis)
                         && reason.isEmpty() != (range || kind == Kind.VOID)
                         && (key.isEmpty() ? kind != Kind.STORED : !range)
@@ -51,6 +56,48 @@ public record AccountEntry(
         if (!sound) {
             throw new CommandFormatException("the account of number " + number + " is impossible");
         }
+    }
+
+    /** An entry without the date of a document. */
+    public AccountEntry(
+            Kind kind,
+            long number,
+            long last,
+            long step,
+            long drawnMillis,
+            String drawer,
+            String key,
+            long endedMillis,
+            String ender,
+            String reason) {
+        this(
+                kind,
+                number,
+                last,
+                step,
+                drawnMillis,
+                drawer,
+                key,
+                endedMillis,
+                ender,
+                reason,
+                Days.NONE);
+    }
+
+    /** The same entry for a document of this date. */
+    public AccountEntry on(int date) {
+        return new AccountEntry(
+                kind,
+                number,
+                last,
+                step,
+                drawnMillis,
+                drawer,
+                key,
+                endedMillis,
+                ender,
+                reason,
+                date);
     }
 
     /** Whether whole steps lead from one number to the other. */

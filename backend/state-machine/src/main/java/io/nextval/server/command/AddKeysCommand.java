@@ -30,7 +30,7 @@ public record AddKeysCommand(Ticket ticket, String schema, String name, String p
 
     @Override
     public Feature feature() {
-        return Feature.KEYS;
+        return PackedKeys.isTagged(packed) ? Feature.STAMPS : Feature.KEYS;
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +31,7 @@ public record AlterSequenceCommand(
 
     public AlterSequenceCommand {
         Texts.checkSequence(schema, name);
+        NumberingCodec.check(options.numbering());
         if (restartWith != null && !restart) {
             throw new CommandFormatException("a restart value without a restart");
         }
@@ -44,6 +44,9 @@ public record AlterSequenceCommand(
 
     @Override
     public Feature feature() {
+        if (!options.numbering().isNone()) {
+            return Feature.STAMPS;
+        }
         return options.hasLaterOption() ? Feature.KEYS : Feature.BASE;
     }
 

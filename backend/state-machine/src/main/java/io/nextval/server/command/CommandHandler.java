@@ -84,6 +84,14 @@ public interface CommandHandler<R> {
 
     R apply(SetQuotaCommand command);
 
+    R apply(OnCounterCommand command);
+
+    R apply(CounterKeyCommand command);
+
+    R apply(AlterCountersCommand command);
+
+    R apply(AdvanceCountersCommand command);
+
     R apply(SetReplicasCommand command);
 
     R apply(SetSequenceOwnerCommand command);

@@ -1,10 +1,8 @@
 package io.nextval.server.command;
 
 import io.nextval.wire.codec.ByteReader;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first byte of each command in a log entry, with the method that reads the rest. A number is
@@ -33,6 +31,10 @@ public enum CommandTag {
     ADVANCE(21, AdvanceCommand::read),
     ADD_ACCOUNTS(22, RestoreAccountsCommand::read),
     SET_QUOTA(23, SetQuotaCommand::read),
+    ON_COUNTER(24, OnCounterCommand::read),
+    COUNTER_KEY(25, CounterKeyCommand::read),
+    ALTER_COUNTERS(26, AlterCountersCommand::read),
+    ADVANCE_COUNTERS(27, AdvanceCountersCommand::read),
     ADOPT_SLOTS(32, AdoptSlotsCommand::read),
     BARRIER(33, BarrierCommand::read),
     PREPARE_TASK(34, PrepareTaskCommand::read),

@@ -6,6 +6,7 @@ import static io.nextval.server.command.CommandFields.readTicket;
 import static io.nextval.server.command.CommandFields.writeName;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
@@ -27,6 +28,7 @@ public record CreateSequenceCommand(
 
     public CreateSequenceCommand {
         Texts.checkSequence(schema, name);
+        NumberingCodec.check(NumberingOptions.of(definition.numbering()));
     }
 
     @Override
@@ -36,6 +38,9 @@ public record CreateSequenceCommand(
 
     @Override
     public Feature feature() {
+        if (!definition.numbering().isNone()) {
+            return Feature.STAMPS;
+        }
         return definition.hasLaterOption() ? Feature.KEYS : Feature.BASE;
     }
 

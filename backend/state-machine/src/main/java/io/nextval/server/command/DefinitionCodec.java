@@ -2,6 +2,8 @@ package io.nextval.server.command;
 
 import io.nextval.sql.DataType;
 import io.nextval.sql.Interval;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
@@ -15,7 +17,8 @@ public final class DefinitionCodec {
     private static final int KEEP_KEYS = 4;
 
     private static final int ACCOUNTS = 8;
-    private static final int ALL = CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS;
+    private static final int NUMBERING = 16;
+    private static final int ALL = CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS | NUMBERING;
 
     private DefinitionCodec() {}
 
@@ -31,9 +34,13 @@ public final class DefinitionCodec {
                 (definition.cycle() ? CYCLE : 0)
                         | (definition.ordered() ? ORDERED : 0)
                         | (keepKeys ? KEEP_KEYS : 0)
-                        | (definition.accounts() ? ACCOUNTS : 0));
+                        | (definition.accounts() ? ACCOUNTS : 0)
+                        | (definition.numbering().isNone() ? 0 : NUMBERING));
         if (keepKeys) {
             out.writeUnsigned(definition.keepKeysSeconds());
+        }
+        if (!definition.numbering().isNone()) {
+            NumberingCodec.write(out, NumberingOptions.of(definition.numbering()));
         }
     }
 
@@ -65,7 +72,8 @@ public final class DefinitionCodec {
                 cache,
                 (flags & ORDERED) != 0,
                 keepKeys,
-                (flags & ACCOUNTS) != 0);
+                (flags & ACCOUNTS) != 0,
+                (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in));
     }
 
     /** How long keys are kept. */

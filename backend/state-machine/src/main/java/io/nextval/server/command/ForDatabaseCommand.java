@@ -5,7 +5,6 @@ import static io.nextval.server.command.CommandFields.readDatabase;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +38,7 @@ public record ForDatabaseCommand(String database, Ticketed command) implements C
 
     @Override
     public Feature feature() {
-        return command.feature() == Feature.KEYS ? Feature.KEYS : Feature.DATABASES;
+        return command.feature() == Feature.BASE ? Feature.DATABASES : command.feature();
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.nextval.server.command;
 
 import io.nextval.sql.DataType;
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,8 @@ final class OptionsCodec {
     private static final int KEEP_KEYS = 1 << 12;
     private static final int ACCOUNTS = 1 << 13;
     private static final int ACCOUNTS_ON = 1 << 14;
-    private static final int ALL = (1 << 15) - 1;
+    private static final int NUMBERING = 1 << 15;
+    private static final int ALL = (1 << 16) - 1;
 
     private OptionsCodec() {}
 
@@ -45,6 +46,9 @@ final class OptionsCodec {
         if (options.keepKeysSeconds() != null) {
             out.writeUnsigned(options.keepKeysSeconds());
         }
+        if (!options.numbering().isNone()) {
+            NumberingCodec.write(out, options.numbering());
+        }
     }
 
     private static int flags(SequenceOptions options) {
@@ -57,7 +61,8 @@ final class OptionsCodec {
                 | choice(options.cycle(), CYCLE, CYCLE_ON)
                 | choice(options.ordered(), ORDER, ORDER_ON)
                 | (options.keepKeysSeconds() == null ? 0 : KEEP_KEYS)
-                | choice(options.accounts(), ACCOUNTS, ACCOUNTS_ON);
+                | choice(options.accounts(), ACCOUNTS, ACCOUNTS_ON)
+                | (options.numbering().isNone() ? 0 : NUMBERING);
     }
 
     private static int bound(@Nullable Bound bound, int said, int value) {
@@ -97,7 +102,8 @@ final class OptionsCodec {
                 cache,
                 has(flags, ORDER) ? has(flags, ORDER_ON) : null,
                 has(flags, KEEP_KEYS) ? DefinitionCodec.keepKeys(in) : null,
-                has(flags, ACCOUNTS) ? has(flags, ACCOUNTS_ON) : null);
+                has(flags, ACCOUNTS) ? has(flags, ACCOUNTS_ON) : null,
+                has(flags, NUMBERING) ? NumberingCodec.readOptions(in) : NumberingOptions.NONE);
     }
 
     private static void check(ByteReader in, int flags, int said, int value) {

@@ -5,17 +5,28 @@ import java.util.Base64;
 
 /**
  * Keys as dumps have them: Base64 of 28 bytes each, half of the key's SHA-256 (16 bytes), its
- * number (8 bytes) and for how many seconds it has it (4 bytes). Stateless.
+ * number (8 bytes) and for how many seconds it has it (4 bytes). The keys of counters have the
+ * prefix {@code c:}, and each also has its tag (8 bytes), which holds its date and the hash of its
+ * series. Stateless.
  */
 public final class PackedKeys {
     public static final int KEY_BYTES = 28;
+
+    public static final int TAGGED_KEY_BYTES = KEY_BYTES + Long.BYTES;
+
+    /** Keys of counters in one text. */
+    public static final int TAGGED_KEYS_MAX =
+            CommandLimits.ADDED_KEYS_MAX * KEY_BYTES / TAGGED_KEY_BYTES;
+
+    private static final String TAGGED = "c:";
     static final int TEXT_CHARS_MAX = CommandLimits.ADDED_KEYS_MAX * KEY_BYTES / 3 * 4 + 4;
 
     private PackedKeys() {}
 
     static void check(String packed) {
         ByteBuffer keys = packed.length() > TEXT_CHARS_MAX ? null : read(packed);
-        if (keys == null || keys.remaining() % KEY_BYTES != 0) {
+        if (keys == null
+                || keys.remaining() % (isTagged(packed) ? TAGGED_KEY_BYTES : KEY_BYTES) != 0) {
             throw new CommandFormatException(
                     "these are no keys of a dump, at most "
                             + CommandLimits.ADDED_KEYS_MAX
@@ -26,7 +37,9 @@ public final class PackedKeys {
     /** The bytes of a text. */
     public static ByteBuffer read(String packed) {
         try {
-            return ByteBuffer.wrap(Base64.getDecoder().decode(packed));
+            return ByteBuffer.wrap(
+                    Base64.getDecoder()
+                            .decode(isTagged(packed) ? packed.substring(TAGGED.length()) : packed));
         } catch (IllegalArgumentException e) {
             throw new CommandFormatException("these are no keys of a dump: " + e.getMessage());
         }
@@ -35,5 +48,15 @@ public final class PackedKeys {
     /** The text of some bytes. */
     public static String write(byte[] keys, int from, int to) {
         return Base64.getEncoder().encodeToString(java.util.Arrays.copyOfRange(keys, from, to));
+    }
+
+    /** The text of some keys of counters. */
+    public static String writeTagged(byte[] keys, int from, int to) {
+        return TAGGED + write(keys, from, to);
+    }
+
+    /** Whether the text holds keys of counters. */
+    public static boolean isTagged(String packed) {
+        return packed.startsWith(TAGGED);
     }
 }

@@ -3,10 +3,8 @@ package io.nextval.server.state;
 import io.nextval.server.command.Finding;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Wrap;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What the state says to one command. Immutable. */
 public sealed interface Answer {
@@ -55,6 +53,15 @@ public sealed interface Answer {
 
     /** One value, with a warning about it. */
     record Warned(Granted value, NoticeText warning) implements Answer {}
+
+    /** One value with its formatted text, and perhaps a warning about it. */
+    record Coded(Granted value, String code, @Nullable NoticeText warning) implements Answer {}
+
+    /**
+     * The command needs today's date in this time zone, which only the leader may take. Nothing was
+     * consumed or recorded: the leader proposes the command again, with the date.
+     */
+    record NeedsDate(String zone) implements Answer {}
 
     /** The command was carried out, or there was nothing to do. */
     record Done(List<NoticeText> notices) implements Answer {

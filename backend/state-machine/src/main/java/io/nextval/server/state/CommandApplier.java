@@ -4,6 +4,8 @@ import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AdvanceCommand;
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.AsUserCommand;
@@ -14,6 +16,8 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandHandler;
 import io.nextval.server.command.CommentSequenceCommand;
 import io.nextval.server.command.CompleteTaskCommand;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.CreateSchemaCommand;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.CreateStepCommand;
@@ -36,6 +40,7 @@ import io.nextval.server.command.GroupKind;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RegisterClientCommand;
@@ -58,12 +63,12 @@ import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.memory.GroupMemory;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.AccountCommands;
+import io.nextval.server.state.sequences.CounterCommands;
 import io.nextval.server.state.sequences.DatabaseCommands;
 import io.nextval.server.state.sequences.KeyCommands;
 import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
-
 import java.util.List;
 
 /**
@@ -78,6 +83,7 @@ final class CommandApplier implements CommandHandler<Answer> {
     private final DatabaseCommands databases;
     private final AccountCommands accounts;
     private final KeyCommands keys;
+    private final CounterCommands counters;
     private final TaskSteps steps;
     private final ClientTable clients;
     private final GroupMemory memory;
@@ -85,6 +91,8 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     // The context of the command that is being applied.
     private Caller caller = Caller.ANYBODY;
+    private CounterChoice choice = CounterChoice.NONE;
+    private boolean asCode;
     private long now;
     private long entry;
 
@@ -103,6 +111,7 @@ final class CommandApplier implements CommandHandler<Answer> {
         this.databases = new DatabaseCommands(sequences, commands);
         this.accounts = new AccountCommands(sequences);
         this.keys = new KeyCommands(sequences, commands);
+        this.counters = new CounterCommands(sequences);
         this.steps = steps;
         this.clients = clients;
         this.memory = memory;
@@ -112,6 +121,8 @@ final class CommandApplier implements CommandHandler<Answer> {
     Answer execute(Command command, long now, long entry) {
         this.now = now;
         this.entry = entry;
+        choice = CounterChoice.NONE;
+        asCode = false;
         Answer answer =
                 command instanceof AsUserCommand
                         ? command.accept(this)
@@ -148,18 +159,22 @@ final class CommandApplier implements CommandHandler<Answer> {
     private static long issuedBy(Answer answer) {
         if (answer instanceof Answer.Granted granted) {
             return granted.increment() == 0 ? 0 : granted.count();
+        } else if (answer instanceof Answer.Coded coded) {
+            return issuedBy(coded.value());
+        } else if (answer instanceof Answer.Warned warned) {
+            return issuedBy(warned.value());
         }
         return answer instanceof Answer.Reserved reserved ? reserved.count() : 0;
     }
 
     @Override
     public Answer apply(NextCommand command) {
-        return commands.next(command, caller, now);
+        return commands.next(command, choice, caller, now);
     }
 
     @Override
     public Answer apply(NextByNameCommand command) {
-        return commands.nextByName(command, caller, now);
+        return commands.nextByName(command, choice, asCode, caller, now);
     }
 
     @Override
@@ -184,12 +199,12 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(SetValueCommand command) {
-        return commands.setValue(command, caller, now);
+        return commands.setValue(command, choice, caller, now);
     }
 
     @Override
     public Answer apply(AdvanceCommand command) {
-        return commands.advance(command, caller, now);
+        return commands.advance(command, choice, caller, now);
     }
 
     @Override
@@ -213,6 +228,30 @@ final class CommandApplier implements CommandHandler<Answer> {
     }
 
     @Override
+    public Answer apply(OnCounterCommand command) {
+        choice = command.choice();
+        asCode = command.asCode();
+        return command.command().accept(this);
+    }
+
+    @Override
+    public Answer apply(CounterKeyCommand command) {
+        choice = command.choice();
+        asCode = command.asCode();
+        return apply(command.command());
+    }
+
+    @Override
+    public Answer apply(AlterCountersCommand command) {
+        return counters.alter(command, caller);
+    }
+
+    @Override
+    public Answer apply(AdvanceCountersCommand command) {
+        return counters.advance(command, caller);
+    }
+
+    @Override
     public Answer apply(ForDatabaseCommand command) {
         return databases.execute(command, caller, now);
     }
@@ -225,7 +264,7 @@ final class CommandApplier implements CommandHandler<Answer> {
     @Override
     public Answer apply(NumberForCommand command) {
         sequences.accountBook().askedBy(command.userId());
-        return keys.numberFor(command, now);
+        return keys.numberFor(command, choice, asCode, now);
     }
 
     @Override
@@ -235,12 +274,12 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(EndNumbersCommand command) {
-        return accounts.end(command, caller);
+        return accounts.end(command, choice, caller);
     }
 
     @Override
     public Answer apply(ForgetNumbersCommand command) {
-        return accounts.forget(command, caller);
+        return accounts.forget(command, choice, caller);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.nextval.server.state;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
@@ -12,6 +13,8 @@ import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.clients.SecretNumber;
 import io.nextval.server.state.memory.GroupMemory;
+import io.nextval.server.state.sequences.CounterAccess;
+import io.nextval.server.state.sequences.CounterReads;
 import io.nextval.server.state.sequences.ListedSequences;
 import io.nextval.server.state.sequences.Locks;
 import io.nextval.server.state.sequences.Sequence;
@@ -32,15 +35,13 @@ import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of one group: a pure function of the entries that were applied to it. Used
@@ -54,10 +55,10 @@ import java.util.UUID;
  * an idle time that is longer than any client retries (then the registration is unknown, and stays
  * so, see {@link SecretNumber}). In neither case is anything executed a second time.
  *
- * <p>Only {@link Answer.Moved} and {@link Answer.Busy} are not kept. At the first, the group knows
- * nothing of that sequence, and the client asks its owner under another ticket. At the second, it
- * tries the same ticket again, and the first try that is not refused in this way is the one that
- * counts.
+ * <p>Only {@link Answer.Moved}, {@link Answer.Busy} and {@link Answer.NeedsDate} are not kept. At
+ * the first, the group knows nothing of that sequence, and the client asks its owner under another
+ * ticket. At the others, the same ticket is tried again, and the first try that is not refused in
+ * this way is the one that counts.
  */
 public final class GroupState {
     /** The number of the catalog group. */
@@ -188,7 +189,9 @@ public final class GroupState {
         }
         sequences.accountBook().askedBy(client.userId());
         Answer answer = applier.execute(command, now, entry);
-        if (answer != Answers.MOVED && answer != Answers.BUSY) {
+        if (answer != Answers.MOVED
+                && answer != Answers.BUSY
+                && !(answer instanceof Answer.NeedsDate)) {
             clients.record(client, call, answer);
         }
         return answer;
@@ -356,6 +359,31 @@ public final class GroupState {
         return sequence == null
                 ? Refusals.unknownRelation(name)
                 : commands.moveOn(sequence, value, called, reason);
+    }
+
+    /** As {@link #moveOn(SequenceName, long, boolean, String)}, for a counter, which may be new. */
+    public Answer moveOn(
+            SequenceName name, CounterChoice counter, long value, boolean called, String reason) {
+        return sequences.change(
+                name,
+                sequence ->
+                        sequences
+                                .counterAccess()
+                                .run(
+                                        sequence,
+                                        counter,
+                                        CounterAccess.Use.RECOVER,
+                                        one -> commands.moveOn(one, value, called, reason)));
+    }
+
+    /** Makes the counters that a recovered sequence does not know skip so many more values. */
+    public void skipInNewCounters(SequenceName name, long more) {
+        sequences.counterAccess().skipMore(name, more);
+    }
+
+    /** Reads single counters. The applying thread only. */
+    public CounterReads counters() {
+        return new CounterReads(sequences);
     }
 
     /** The sequence with this id, null if there is none. The applying thread only. */

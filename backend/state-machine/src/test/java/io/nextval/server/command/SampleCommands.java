@@ -1,18 +1,21 @@
 package io.nextval.server.command;
 
 import io.nextval.sql.DataType;
+import io.nextval.sql.Days;
 import io.nextval.sql.Interval;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** One or two of every command, with values at the edges of what they can have. */
 final class SampleCommands {
@@ -46,7 +49,57 @@ final class SampleCommands {
                         new AccountBatch(false, List.of(AccountEntry.stored(1, "ä")))
                                 .pack()
                                 .get(0)));
+        all.addAll(counters());
         return all;
+    }
+
+    /** What came with series, periods and formats. */
+    static List<Command> counters() {
+        Numbering numbering =
+                new Numbering(true, Numbering.Per.YEAR, 4, "Asia/Kolkata", "ü/{YY}/{N:6}");
+        CounterChoice choice = new CounterChoice("数列", Days.MAX, "UTC");
+        NumberingOptions plain = new NumberingOptions(false, Numbering.Per.NONE, 1, "", "");
+        return List.of(
+                new CreateSequenceCommand(
+                        FIRST,
+                        "public",
+                        "inv",
+                        new SequenceDefinition(
+                                DataType.BIGINT, 1, 1, 1, 99, false, 1, true, 60, true, numbering),
+                        false,
+                        0),
+                new AlterSequenceCommand(
+                        FIRST,
+                        "public",
+                        "inv",
+                        false,
+                        new SequenceOptions(
+                                null, null, null, null, null, null, null, null, null, null, plain),
+                        false,
+                        null),
+                new OnCounterCommand(
+                        choice, true, new NextByNameCommand(FIRST, "public", "inv", 1, true)),
+                new AsUserCommand(
+                        7,
+                        false,
+                        new OnCounterCommand(
+                                CounterChoice.NONE,
+                                false,
+                                new SetValueCommand(EXTREME, "s", "t", -1, false))),
+                new CounterKeyCommand(
+                        choice,
+                        true,
+                        new NumberForCommand(0, false, "public", "inv", "order 7", false)),
+                new AlterCountersCommand(
+                        FIRST, "public", "inv", AlterCounters.Setting.CLOSE_BEFORE, Days.MIN),
+                new AdvanceCountersCommand(
+                        FIRST,
+                        "public",
+                        "inv",
+                        List.of(
+                                new AdvanceCounters.Position(
+                                        "acme", Days.MIN, Long.MIN_VALUE, false),
+                                new AdvanceCounters.Position("", Days.NONE, 41, true))));
     }
 
     /** What came with keys and accounts. */

@@ -5,9 +5,6 @@ import io.nextval.server.state.Grid;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The accounts of one sequence, in the order in which its numbers were drawn. The applying thread
@@ -142,6 +140,7 @@ public final class Accounts implements AccountList {
      * The last number up to which all have ended, itself included; null if the first one is open,
      * or there is none.
      */
+    @Override
     public @Nullable Long settled() {
         if (firstOpen == pageCount) {
             return last();
@@ -171,16 +170,23 @@ public final class Accounts implements AccountList {
         return index;
     }
 
-    /** Opens the accounts of numbers that were just drawn. */
+    /** Opens the accounts of numbers that were just drawn for a date, see {@link Account#day}. */
     public void drawn(
-            long first, long drawn, long increment, @Nullable String key, AccountBook book) {
+            long first,
+            long drawn,
+            long increment,
+            @Nullable String key,
+            int day,
+            AccountBook book) {
         long number = first;
         AccountPage page = null;
         for (long i = 0; i < drawn; i++) {
             if (page == null || page.count() == AccountPage.ACCOUNTS_MAX) {
                 page = pageToAdd(book);
             }
-            page.insert(page.count(), Account.drawn(number, book.wallMillis(), book.user(), key));
+            page.insert(
+                    page.count(),
+                    Account.drawn(number, book.wallMillis(), book.user(), key).on(day));
             number += increment;
         }
         noteTime(book.wallMillis());
@@ -493,6 +499,7 @@ public final class Accounts implements AccountList {
     }
 
     /** How many accounts there are; a skipped range is one. */
+    @Override
     public long count() {
         return count;
     }
@@ -514,6 +521,7 @@ public final class Accounts implements AccountList {
     }
 
     /** The last number whose account was forgotten, null if none was. */
+    @Override
     public @Nullable Long forgotten() {
         return forgotten;
     }

@@ -5,13 +5,12 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.Account.State;
+import io.nextval.sql.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Some accounts as bytes, column by column, and back. Stateless; any thread.
@@ -22,6 +21,7 @@ import java.util.Arrays;
  *           | time from draw to end, of each that ended… | runs of enders, of those
  *           | runs of whether there is a key | keys… | reasons of those that have one…
  *           | (last number, step) of each skipped range…
+ *           | runs of the dates of the documents, if any account has one
  * runs     := (value zigzag, how often)… until all have one
  * text     := how many bytes it begins with as the text before | n, the other bytes
  * </pre>
@@ -66,6 +66,9 @@ final class PackedAccounts {
                 out.writeSigned(span.last());
                 out.writeSigned(span.step());
             }
+        }
+        if (Arrays.stream(accounts, 0, count).anyMatch(account -> account.day() != Days.NONE)) {
+            runs(out, count, i -> accounts[i].day());
         }
         return out.toByteArray();
     }
@@ -138,7 +141,15 @@ final class PackedAccounts {
         }
         long[] drawers = users(in, count);
         long[] states = runs(in, count, "state of a number");
-        return new Rest(in, numbers, drawn, drawers, states).read();
+        Account[] accounts = new Rest(in, numbers, drawn, drawers, states).read();
+        if (in.remaining() > 0) {
+            long[] days = runs(in, count, "date of a document");
+            for (int i = 0; i < count; i++) {
+                in.require(Days.isValid(days[i]), "an impossible date");
+                accounts[i] = accounts[i].on((int) days[i]);
+            }
+        }
+        return accounts;
     }
 
     /** What depends on the states. */

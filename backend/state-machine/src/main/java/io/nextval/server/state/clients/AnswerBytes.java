@@ -31,6 +31,11 @@ final class AnswerBytes {
             return bytes;
         } else if (answer instanceof Answer.Warned warned) {
             return 2 * BASE + text(warned.warning().sqlState()) + text(warned.warning().message());
+        } else if (answer instanceof Answer.Coded coded) {
+            NoticeText warning = coded.warning();
+            return 2 * BASE
+                    + text(coded.code())
+                    + (warning == null ? 0 : text(warning.sqlState()) + text(warning.message()));
         } else if (answer instanceof Answer.Held held) {
             return BASE + of(held.answer());
         }

@@ -1,10 +1,9 @@
 package io.nextval.server.state.collection;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table by number, ascending, that can be read as it was while it changes. Changed by the
@@ -61,6 +60,31 @@ public final class PagedTable<T> {
     public View<T> view() {
         stamp++;
         return new View<>(Arrays.copyOf(pages, pageCount), pageCount, size);
+    }
+
+    /**
+     * A table with the same entries. From now on only that one may change, and any thread may read
+     * this one.
+     */
+    public PagedTable<T> fork() {
+        PagedTable<T> fork = new PagedTable<>();
+        fork.pages = pages.clone();
+        fork.firstKeys = firstKeys.clone();
+        fork.pageCount = pageCount;
+        fork.size = size;
+        fork.stamp = stamp + 1;
+        return fork;
+    }
+
+    /** The values from a key on, in the order of their keys, until the table is changed. */
+    public Iterator<T> from(long key) {
+        int at = pageOf(key);
+        if (at < 0) {
+            return look().iterator();
+        }
+        int index = Arrays.binarySearch(pages[at].keys, 0, pages[at].size, key);
+        index = index < 0 ? -1 - index : index;
+        return index == pages[at].size ? look().iterator(at + 1, 0) : look().iterator(at, index);
     }
 
     /** The same at no cost at all, until the table is changed. The applying thread only. */
@@ -218,9 +242,13 @@ public final class PagedTable<T> {
         /** The values in the order of their keys. */
         @Override
         public Iterator<T> iterator() {
+            return iterator(0, 0);
+        }
+
+        private Iterator<T> iterator(int firstPage, int firstIndex) {
             return new Iterator<>() {
-                private int page;
-                private int index;
+                private int page = firstPage;
+                private int index = firstIndex;
 
                 @Override
                 public boolean hasNext() {

@@ -1,12 +1,10 @@
 package io.nextval.server.state.keys;
 
 import io.nextval.server.state.KeyId;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table of 32 bytes an entry, in the order of its ids, that can be read as it was while it
@@ -63,7 +61,7 @@ public final class KeyTable {
 
     /** Whether an entry is of no use any more. */
     interface Useless {
-        boolean test(long value, long mark);
+        boolean test(long high, long low, long value, long mark);
 
         /** An entry for which {@link #test} held was removed. */
         default void removed(long mark) {}
@@ -245,7 +243,7 @@ public final class KeyTable {
             Page page = old.pages[i];
             size -= page.size;
             for (int at = 0; at < page.size * LONGS; at += LONGS) {
-                if (useless.test(page.longs[at + 2], page.longs[at + 3])) {
+                if (isUseless(page, at, useless)) {
                     useless.removed(page.longs[at + 3]);
                 } else {
                     if (count == 0 || pages[count - 1].size == SWEPT_ENTRIES) {
@@ -265,13 +263,18 @@ public final class KeyTable {
     private static boolean hasAny(Segment segment, Useless useless) {
         for (int i = 0; i < segment.count; i++) {
             Page page = segment.pages[i];
-            for (int at = 3; at < page.size * LONGS; at += LONGS) {
-                if (useless.test(page.longs[at - 1], page.longs[at])) {
+            for (int at = 0; at < page.size * LONGS; at += LONGS) {
+                if (isUseless(page, at, useless)) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private static boolean isUseless(Page page, int at, Useless useless) {
+        long[] longs = page.longs;
+        return useless.test(longs[at], longs[at + 1], longs[at + 2], longs[at + 3]);
     }
 
     private static int compare(long[] longs, int at, long high, long low) {

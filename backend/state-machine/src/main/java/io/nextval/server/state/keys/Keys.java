@@ -2,7 +2,6 @@ package io.nextval.server.state.keys;
 
 import io.nextval.server.state.KeyId;
 import io.nextval.server.state.StateLimits;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +15,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A key whose number has an account does not expire, and a sequence with accounts keeps its
  * history through setval and RESTART, because it only goes forward.
  *
+ * <p>The key of a counter also has a <em>tag</em>, which says for which series and date it was
+ * drawn. A second table holds the tags under the same ids, so that other keys take no more memory.
+ *
  * <p>The sweep goes through the table in steps of log time, a segment a second, and at most one for
  * an entry of the log. If room gets scarce it does not wait for the second. Where it stands is part
  * of the state.
  */
 public final class Keys {
+    /** The tag of a key whose sequence has no counters. */
+    public static final long NO_TAG = 0;
+
     static final long SWEEP_MILLIS = 1_000;
 
     /** From so many keys on, each entry of the log sweeps. */
@@ -35,13 +40,19 @@ public final class Keys {
         long keepSeconds(int history);
 
         /** Whether the number has an account, so that its key does not expire. */
-        boolean hasAccount(int history, long number);
+        boolean hasAccount(int history, long tag, long number);
 
         /** The table has so many more keys of this history, or fewer. */
         void counted(int history, int more);
     }
 
+    /** Selects keys by their tags and numbers. */
+    public interface Selection {
+        boolean has(long tag, long number);
+    }
+
     private final KeyTable table = new KeyTable();
+    private final KeyTable tags = new KeyTable();
     private final Owners owners;
 
     /** The number of the history that began last; 0 before the first. */
@@ -58,22 +69,35 @@ public final class Keys {
 
     /** The number that the key with this hash got in a history, if it is still kept. */
     public @Nullable Long find(KeyId hash, int history, long nowMillis) {
-        KeyTable.Kept kept = history == 0 ? null : table.find(hash.in(history));
-        return kept == null || isExpired(kept.value(), kept.mark(), nowMillis)
+        KeyId id = hash.in(history);
+        KeyTable.Kept kept = history == 0 ? null : table.find(id);
+        return kept == null || isExpired(id.high(), id.low(), kept.value(), kept.mark(), nowMillis)
                 ? null
                 : (Long) kept.value();
     }
 
+    /** The tag of a key that {@link #find} has found. */
+    public long tag(KeyId hash, int history) {
+        KeyId id = hash.in(history);
+        return tag(id.high(), id.low());
+    }
+
+    private long tag(long high, long low) {
+        KeyTable.Kept kept = tags.size() == 0 ? null : tags.find(new KeyId(high, low));
+        return kept == null ? NO_TAG : kept.value();
+    }
+
     /** Whether an entry is kept no longer, so that it only waits for the sweep. */
-    public boolean isExpired(long number, long mark, long nowMillis) {
-        return isExpired(number, mark, owners.keepSeconds(historyOf(mark)), nowMillis);
+    public boolean isExpired(long high, long low, long number, long mark, long nowMillis) {
+        return isExpired(high, low, number, mark, owners.keepSeconds(historyOf(mark)), nowMillis);
     }
 
     /** Log time in the mark is rounded down, so a key is never kept for less than was said. */
-    private boolean isExpired(long number, long mark, long keepSeconds, long nowMillis) {
+    private boolean isExpired(
+            long high, long low, long number, long mark, long keepSeconds, long nowMillis) {
         return keepSeconds < 0
                 || (nowMillis / 1_000 - secondsOf(mark) > keepSeconds
-                        && !owners.hasAccount(historyOf(mark), number));
+                        && !owners.hasAccount(historyOf(mark), tag(high, low), number));
     }
 
     /** How many keys of a history are still kept. Reads the whole table. */
@@ -85,7 +109,7 @@ public final class Keys {
                 KeyTable.SEGMENTS,
                 (high, low, number, mark) -> {
                     if (historyOf(mark) == history
-                            && !isExpired(number, mark, keepSeconds, nowMillis)) {
+                            && !isExpired(high, low, number, mark, keepSeconds, nowMillis)) {
                         kept[0]++;
                     }
                 });
@@ -98,8 +122,11 @@ public final class Keys {
     }
 
     /** Gives the key with this hash its number, as of a log time. */
-    public void put(KeyId hash, int history, long number, long atMillis) {
+    public void put(KeyId hash, int history, long tag, long number, long atMillis) {
         KeyId id = hash.in(history);
+        if (tag != NO_TAG) {
+            tags.put(id.high(), id.low(), tag, mark(history, 0));
+        }
         int before = table.size();
         table.put(id.high(), id.low(), number, mark(history, atMillis / 1_000));
         owners.counted(history, table.size() - before);
@@ -114,6 +141,19 @@ public final class Keys {
             lastHistory = lastHistory == Integer.MAX_VALUE ? 1 : lastHistory + 1;
         } while (owners.keepSeconds(lastHistory) >= 0);
         return lastHistory;
+    }
+
+    /** Removes some keys of a history, and returns how many. Reads the whole table. */
+    public int forget(int history, Selection selection) {
+        int before = table.size();
+        for (int segment = 0; segment < KeyTable.SEGMENTS; segment++) {
+            sweep(
+                    segment,
+                    (high, low, number, mark) ->
+                            historyOf(mark) == history && selection.has(tag(high, low), number));
+        }
+        owners.counted(history, table.size() - before);
+        return before - table.size();
     }
 
     /** An entry of the log begins. */
@@ -151,7 +191,15 @@ public final class Keys {
 
     private void sweepNext(long nowMillis) {
         sweptSegment = (sweptSegment + 1) % KeyTable.SEGMENTS;
-        table.sweep(sweptSegment, new Sweep(nowMillis));
+        sweep(sweptSegment, new Sweep(nowMillis));
+    }
+
+    private void sweep(int segment, KeyTable.Useless useless) {
+        int before = table.size();
+        table.sweep(segment, useless);
+        if (table.size() < before) {
+            tags.sweep(segment, (high, low, tag, mark) -> table.find(new KeyId(high, low)) == null);
+        }
     }
 
     /** Remembers the history of the entry before; most entries are of one. */
@@ -165,12 +213,12 @@ public final class Keys {
         }
 
         @Override
-        public boolean test(long number, long mark) {
+        public boolean test(long high, long low, long number, long mark) {
             if (historyOf(mark) != history) {
                 history = historyOf(mark);
                 keepSeconds = owners.keepSeconds(history);
             }
-            return isExpired(number, mark, keepSeconds, nowMillis);
+            return isExpired(high, low, number, mark, keepSeconds, nowMillis);
         }
 
         @Override
@@ -201,6 +249,11 @@ public final class Keys {
 
     public KeyTable table() {
         return table;
+    }
+
+    /** The tags of the keys that have one, as the values of their ids. */
+    public KeyTable tags() {
+        return tags;
     }
 
     int lastHistory() {

@@ -1,5 +1,7 @@
 package io.nextval.server.state.keys;
 
+import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.KeyId;
 import io.nextval.server.state.StateLimits;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
@@ -51,6 +53,20 @@ public final class KeysCodec {
                     "a key of no history or of the future,");
             in.require(keys.table().append(high, low, value, mark), "a key out of order,");
             keys.restored(mark);
+        }
+    }
+
+    /** Reads the tags of keys, which end a snapshot if there are any. */
+    public static void readTags(ByteReader in, Keys keys) {
+        int count = in.readCount(keys.table().size(), ENTRY_BYTES, "tag count");
+        in.require(count > 0, "a list of no tags,");
+        for (int i = 0; i < count; i++) {
+            KeyId id = new KeyId(in.readFixedLong("key id"), in.readFixedLong("key id"));
+            long tag = in.readFixedLong("tag of a key");
+            long mark = in.readFixedLong("mark of a tag");
+            in.require(
+                    CounterKeys.isTag(tag) && keys.table().find(id) != null, "an impossible tag,");
+            in.require(keys.tags().append(id.high(), id.low(), tag, mark), "a tag out of order,");
         }
     }
 }

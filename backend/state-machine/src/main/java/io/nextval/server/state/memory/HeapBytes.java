@@ -1,7 +1,8 @@
 package io.nextval.server.state.memory;
 
 import io.nextval.server.state.SequenceName;
-
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,15 @@ public final class HeapBytes {
 
     /** What a sequence with accounts needs for its list of pages and the first page. */
     public static final int ACCOUNT_LIST = 224;
+
+    /** A counter with its share of a half-empty page; its series and accounts come on top. */
+    public static final int COUNTER = 80;
+
+    /** The table of a sequence's counters with its first page, once it has a counter. */
+    public static final int COUNTER_TABLE = 3_328;
+
+    /** A {@link Numbering} and an empty set of counters; texts come on top. */
+    private static final int NUMBERING = 192;
 
     /** An idempotency key, with its share of a half-empty page. */
     public static final int KEY = 44;
@@ -61,7 +71,17 @@ public final class HeapBytes {
     }
 
     /** A sequence without comment, grants, keys and accounts. */
-    public static long sequence(SequenceName name, boolean keepsAccounts) {
-        return SEQUENCE + characters(name) + (keepsAccounts ? ACCOUNT_LIST : 0);
+    public static long sequence(SequenceName name, SequenceDefinition definition) {
+        return SEQUENCE
+                + characters(name)
+                + (definition.accounts() ? ACCOUNT_LIST : 0)
+                + numbering(definition.numbering());
+    }
+
+    /** What series, periods and a format add to a sequence. */
+    public static long numbering(Numbering numbering) {
+        return numbering.isNone()
+                ? 0
+                : NUMBERING + text(numbering.zone()) + text(numbering.format());
     }
 }

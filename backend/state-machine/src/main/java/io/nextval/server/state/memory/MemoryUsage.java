@@ -26,7 +26,9 @@ public record MemoryUsage(Map<Kind, Long> byKind) {
         /** The last values of dropped sequences. */
         DROPPED(false),
         /** Which databases draw from which sequence. */
-        DATABASES(false);
+        DATABASES(false),
+        /** The counters of series and periods. */
+        COUNTERS(true);
 
         private final boolean data;
 

@@ -1,6 +1,7 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
@@ -14,13 +15,12 @@ import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.view.Account;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What sequences that keep accounts are told of their numbers: whoever may draw them may say what
@@ -82,14 +82,15 @@ public final class AccountCommands {
     static void drawn(Sequence sequence, Answer answer, @Nullable String key, AccountBook book) {
         Accounts accounts = sequence.accounts();
         if (accounts != null && answer instanceof Answer.Granted drawn) {
-            accounts.drawn(drawn.first(), drawn.count(), drawn.increment(), key, book);
+            accounts.drawn(
+                    drawn.first(), drawn.count(), drawn.increment(), key, sequence.day(), book);
         }
     }
 
     /**
      * Settles numbers or makes them void, all of them or none; answers how many were still open.
      */
-    public Answer end(EndNumbersCommand command, Caller caller) {
+    public Answer end(EndNumbersCommand command, CounterChoice choice, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -100,11 +101,15 @@ public final class AccountCommands {
             return Refusals.unknownRelation(name);
         } else if (!caller.may(SequenceCommands.DRAW, sequence.access())) {
             return AccessRefusals.denied("sequence " + name.name());
-        }
-        Accounts accounts = sequence.accounts();
-        if (accounts == null) {
+        } else if (!sequence.definition().accounts()) {
             return Refusals.noAccounts(name);
         }
+        return table.counterAccess().run(sequence, choice, Use.END, one -> end(one, command));
+    }
+
+    private Answer end(Sequence sequence, EndNumbersCommand command) {
+        SequenceName name = sequence.name();
+        Accounts accounts = Objects.requireNonNull(sequence.accounts());
         String reason = command.reason();
         long splits = 0;
         long splitBytes = 0;
@@ -191,7 +196,7 @@ public final class AccountCommands {
     }
 
     /** Forgets the accounts of all numbers up to one; answers how many there were. */
-    public Answer forget(ForgetNumbersCommand command, Caller caller) {
+    public Answer forget(ForgetNumbersCommand command, CounterChoice choice, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);
         if (answer != null) {
@@ -202,15 +207,18 @@ public final class AccountCommands {
             return Refusals.unknownRelation(name);
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn("sequence " + name.name());
-        }
-        Accounts accounts = sequence.accounts();
-        if (accounts == null) {
+        } else if (!sequence.definition().accounts()) {
             return Refusals.noAccounts(name);
         }
-        long upTo = command.upTo();
+        return table.counterAccess()
+                .run(sequence, choice, Use.FORGET, one -> forget(one, command.upTo()));
+    }
+
+    private Answer forget(Sequence sequence, long upTo) {
+        Accounts accounts = Objects.requireNonNull(sequence.accounts());
         Account open = accounts.firstOpen();
         if (open != null && !accounts.before(upTo, open.number())) {
-            return AccountAnswers.stillOpen(name, open.number());
+            return AccountAnswers.stillOpen(sequence.name(), open.number());
         }
         long forgotten = accounts.forget(upTo, table.accountBook());
         return new Answer.Granted(sequence.id(), forgotten, 1, 0, null);
@@ -224,11 +232,24 @@ public final class AccountCommands {
                 sequence -> {
                     if (!caller.unchecked()) {
                         return Refusals.superusersOnly("add accounts");
-                    } else if (sequence.accounts() == null) {
+                    } else if (!sequence.definition().accounts()) {
                         return Refusals.noAccounts(name);
                     }
-                    return new AccountRestore(table, sequence, nowMillis)
-                            .add(AccountBatch.unpack(command.packed()));
+                    return restore(sequence, AccountBatch.unpack(command.packed()), nowMillis);
                 });
+    }
+
+    private Answer restore(Sequence sequence, AccountBatch batch, long nowMillis) {
+        CounterChoice counter = batch.counter();
+        if (!counter.hasOwnDate() && sequence.definition().numbering().needsDate()) {
+            return CounterRefusals.invalid(
+                    "the accounts of " + CounterRefusals.shown(sequence) + " require a date", "");
+        }
+        return table.counterAccess()
+                .run(
+                        sequence,
+                        counter,
+                        batch.checkOnly() ? Use.CHECK : Use.RESTORE,
+                        one -> new AccountRestore(table, one, nowMillis).add(batch));
     }
 }

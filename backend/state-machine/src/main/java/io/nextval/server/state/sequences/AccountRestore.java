@@ -4,6 +4,7 @@ import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AccountEntry.Kind;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.Grid;
 import io.nextval.server.state.KeyId;
 import io.nextval.server.state.Refusals;
@@ -11,10 +12,9 @@ import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds one {@link AccountBatch} to a sequence that keeps accounts. The applying thread only.
@@ -41,7 +42,11 @@ final class AccountRestore {
     private final Conflicts conflicts;
 
     private final List<Account> planned = new ArrayList<>();
-    private final Map<KeyId, Long> newKeys = new LinkedHashMap<>();
+
+    /** The number of a key, and its tag, see {@link CounterKeys}. */
+    private record Keyed(long number, long tag) {}
+
+    private final Map<KeyId, Keyed> newKeys = new LinkedHashMap<>();
     private final Map<String, Long> userIds = new HashMap<>();
     private final List<String> newUsers = new ArrayList<>();
     private @Nullable Long forgotten;
@@ -93,7 +98,14 @@ final class AccountRestore {
 
     /** A check of a backup runs before the sequence is moved, so its numbers may be ahead. */
     private void plan(AccountEntry entry, boolean checkOnly) {
-        if (entry.kind() == Kind.MARGIN) {
+        if (!isOfThisPeriod(entry.day())) {
+            conflicts.add(
+                    "number "
+                            + entry.number()
+                            + " is dated "
+                            + Days.text(entry.day())
+                            + ", which is in another period");
+        } else if (entry.kind() == Kind.MARGIN) {
             planMargin(entry);
         } else if (!sequence.isBehind(entry.last())
                 && (entry.kind() == Kind.STORED || !checkOnly)) {
@@ -103,10 +115,23 @@ final class AccountRestore {
         } else if (entry.kind() == Kind.SKIPPED) {
             fillGaps(restored(entry), false);
         } else if (entry.kind() == Kind.STORED) {
-            planStored(entry.number(), entry.key());
+            planStored(entry.number(), entry.key(), day(entry.day()));
         } else if (!accounts.isForgotten(entry.number())) {
             planRestored(restored(entry));
         }
+    }
+
+    private boolean isOfThisPeriod(int day) {
+        Numbering numbering = sequence.definition().numbering();
+        return day == Days.NONE
+                || numbering.periodStart(day) == numbering.periodStart(sequence.day());
+    }
+
+    /**
+     * The date of an entry: that of its batch if it has none, and none if the sequence needs none.
+     */
+    private int day(int given) {
+        return given == Days.NONE || sequence.day() == Days.NONE ? sequence.day() : given;
     }
 
     private void planMargin(AccountEntry entry) {
@@ -181,7 +206,7 @@ final class AccountRestore {
         // Older versions could give a key two accounts; the dump's keys say which one it has.
         String key = account.key();
         if (key != null && numberOf(key) == null) {
-            newKeys.put(KeyId.hash(key), account.number());
+            addKey(key, account.number(), day(account.day()));
         }
     }
 
@@ -195,20 +220,29 @@ final class AccountRestore {
         return unknown ? sameKeys : here.drawnMillis() == there.drawnMillis();
     }
 
-    private void planStored(long number, String key) {
-        Long known = numberOf(key);
-        if (known != null && known != number) {
-            conflicts.add(Conflicts.shown(key) + " has number " + known + ", not " + number);
+    private void planStored(long number, String key, int day) {
+        Keyed known = numberOf(key);
+        if (known != null && known.number() != number) {
+            conflicts.add(
+                    Conflicts.shown(key) + " has number " + known.number() + ", not " + number);
+            return;
+        } else if (known != null && !isOfThisPeriod(CounterKeys.day(known.tag()))) {
+            conflicts.add(
+                    Conflicts.shown(key)
+                            + " is dated "
+                            + Days.text(CounterKeys.day(known.tag()))
+                            + ", not "
+                            + Days.text(day));
             return;
         } else if (known == null) {
-            newKeys.put(KeyId.hash(key), number);
+            addKey(key, number, day);
         }
         if (accounts.isForgotten(number)) {
             return;
         }
         Account there = accounts.find(number, book);
         if (there == null || there.span() != null) {
-            planInGap(settled(Account.drawn(number, 0, 0, key)), there);
+            planInGap(settled(Account.drawn(number, 0, 0, key).on(day)), there);
         } else if (there.key() != null && !there.key().equals(key)) {
             conflicts.add(
                     "number "
@@ -244,10 +278,17 @@ final class AccountRestore {
                         - (replaced == null ? 0 : Accounts.heapBytesOf(replaced));
     }
 
-    private @Nullable Long numberOf(String key) {
-        KeyId hash = KeyId.hash(key);
-        Long known = newKeys.get(hash);
-        return known != null ? known : table.keys().find(hash, sequence.keyHistory(), nowMillis);
+    private void addKey(String key, long number, int day) {
+        newKeys.put(
+                CounterKeys.keyId(sequence.series(), key), new Keyed(number, sequence.keyTag(day)));
+    }
+
+    private @Nullable Keyed numberOf(String key) {
+        KeyId hash = CounterKeys.keyId(sequence.series(), key);
+        Long known = table.keys().find(hash, sequence.keyHistory(), nowMillis);
+        return known == null
+                ? newKeys.get(hash)
+                : new Keyed(known, table.keys().tag(hash, sequence.keyHistory()));
     }
 
     private Account restored(AccountEntry entry) {
@@ -260,7 +301,8 @@ final class AccountRestore {
                 entry.endedMillis(),
                 user(entry.ender()),
                 entry.reason().isEmpty() ? null : entry.reason(),
-                entry.kind() == Kind.SKIPPED ? new Account.Span(entry.last(), entry.step()) : null);
+                entry.kind() == Kind.SKIPPED ? new Account.Span(entry.last(), entry.step()) : null,
+                sequence.day() == Days.NONE ? Days.NONE : entry.day());
     }
 
     private long user(String name) {
@@ -298,12 +340,13 @@ final class AccountRestore {
             accounts.restoreForgotten(forgotten);
         }
         newKeys.forEach(
-                (hash, number) ->
+                (hash, key) ->
                         table.keys()
                                 .put(
                                         hash,
                                         table.keyOwners().historyOf(sequence),
-                                        number,
+                                        key.tag(),
+                                        key.number(),
                                         nowMillis));
         return null;
     }

@@ -6,7 +6,6 @@ import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +28,8 @@ record Alteration(
             Long with = command.restartWith();
             lastValue = with == null ? definition.start() : with;
             isCalled = false;
+        } else if (sequence.counters() != null) {
+            lastValue = definition.start();
         }
         return new Alteration(definition, lastValue, isCalled, problemOf(definition, lastValue));
     }
@@ -74,7 +75,8 @@ record Alteration(
                 options.keepKeysSeconds() == null
                         ? now.keepKeysSeconds()
                         : options.keepKeysSeconds(),
-                options.accounts() == null ? now.accounts() : options.accounts());
+                options.accounts() == null ? now.accounts() : options.accounts(),
+                options.numbering().applyTo(now.numbering()));
     }
 
     private static boolean ordered(SequenceDefinition now, @Nullable Boolean said, long cache) {

@@ -9,7 +9,6 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.sql.SequenceDefinition;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +40,7 @@ final class Creations {
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
             SequenceDefinition definition = sequence.definition();
-            long more = HeapBytes.sequence(name, definition.accounts());
+            long more = HeapBytes.sequence(name, definition);
             if (table.look(name) == null
                     && table.memory().hasRoom(bytes + more)
                     && free.size() < room

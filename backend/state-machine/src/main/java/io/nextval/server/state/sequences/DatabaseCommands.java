@@ -1,6 +1,7 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AlterSequenceCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.ForDatabaseCommand;
@@ -15,11 +16,9 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.sql.SequenceDefinition;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigInteger;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What applications ask for their database, see {@link ForDatabaseCommand}: with applications of
@@ -53,7 +52,7 @@ public final class DatabaseCommands {
         } else if (!caller.may(SequenceCommands.DRAW, sequence.access())) {
             return AccessRefusals.denied("sequence " + name.name());
         }
-        note(name, command.database(), sequence.isCalled(), nowMillis);
+        note(name, command.database(), isDrawn(sequence), nowMillis);
         return Answers.DONE;
     }
 
@@ -100,10 +99,14 @@ public final class DatabaseCommands {
                         caller,
                         nowMillis);
         if (told(answer) instanceof Answer.Done) {
-            boolean drawn = there != null && there.isCalled();
+            boolean drawn = there != null && isDrawn(there);
             note(name, database, drawn, nowMillis);
         }
         return answer;
+    }
+
+    private static boolean isDrawn(Sequence sequence) {
+        return sequence.counters() == null ? sequence.isCalled() : sequence.isUsed();
     }
 
     private static Answer told(Answer answer) {
@@ -117,7 +120,12 @@ public final class DatabaseCommands {
             Alteration to = Alteration.of(sequence, alter);
             SequenceDefinition definition = to.definition();
             boolean back =
-                    isBack(sequence, definition.increment(), to.lastValue(), to.isCalled())
+                    (sequence.counters() == null
+                                    && isBack(
+                                            sequence,
+                                            definition.increment(),
+                                            to.lastValue(),
+                                            to.isCalled()))
                             || isCloser(sequence.definition().increment(), definition.increment());
             String others = back ? others(sequence, database, nowMillis) : null;
             if (others != null && to.problem() == null) {
@@ -131,6 +139,12 @@ public final class DatabaseCommands {
     private Answer set(SetValueCommand set, String database, Caller caller, long nowMillis) {
         Sequence sequence = available(set.schema(), set.name());
         if (sequence != null && caller.may(Privileges.UPDATE, sequence.access())) {
+            if (sequence.counters() != null) {
+                return CounterRefusals.wrongState(
+                        CounterRefusals.shown(sequence)
+                                + " has counters, which have no common position",
+                        "Call setval with series and on_date on a direct connection to the cluster.");
+            }
             SequenceDefinition now = sequence.definition();
             boolean inBounds = set.value() >= now.minValue() && set.value() <= now.maxValue();
             boolean back = isBack(sequence, now.increment(), set.value(), set.called());
@@ -139,7 +153,7 @@ public final class DatabaseCommands {
                 return kept(sequence, "set back", others);
             }
         }
-        Answer answer = commands.setValue(set, caller, nowMillis);
+        Answer answer = commands.setValue(set, CounterChoice.NONE, caller, nowMillis);
         return answer instanceof Answer.Held held
                 ? new Answer.Held(held.untilLogMillis(), withoutValue(held.answer()))
                 : withoutValue(answer);
@@ -169,7 +183,7 @@ public final class DatabaseCommands {
     }
 
     private @Nullable String others(Sequence sequence, String database, long nowMillis) {
-        return table.databases().others(sequence.name(), database, sequence.isCalled(), nowMillis);
+        return table.databases().others(sequence.name(), database, isDrawn(sequence), nowMillis);
     }
 
     /** Whether the next number would be one that was handed out, or is before such a one. */

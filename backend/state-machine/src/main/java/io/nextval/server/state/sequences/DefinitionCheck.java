@@ -2,7 +2,6 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
-
 import org.jspecify.annotations.Nullable;
 
 /** What is wrong with a sequence's definition, in PostgreSQL's words and order. Stateless. */
@@ -21,7 +20,7 @@ final class DefinitionCheck {
         } else if (d.accounts() && d.cycle()) {
             return SequenceDefinition.ACCOUNTS_WITH_CYCLE;
         }
-        return null;
+        return d.numbering().problem(d);
     }
 
     /** The part of {@link #problemOf} that comes before the value where the sequence stands. */

@@ -1,10 +1,12 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.KeyId;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
@@ -13,14 +15,13 @@ import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.keys.Keys;
-import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
-
-import org.jspecify.annotations.Nullable;
-
+import io.nextval.sql.Days;
+import io.nextval.sql.SequenceDefinition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Gives idempotency keys their numbers. The applying thread only. */
 public final class KeyCommands {
@@ -34,26 +35,50 @@ public final class KeyCommands {
 
     /**
      * The number of a key: the one that it got in this history of the sequence, or else the next.
+     *
+     * @param asCode whether the number is answered with its text
      */
-    public Answer numberFor(NumberForCommand command, long nowMillis) {
+    public Answer numberFor(
+            NumberForCommand command, CounterChoice choice, boolean asCode, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
             return answer;
         }
-        Caller caller = Caller.of(command);
         Sequence sequence = table.find(name);
         if (sequence == null) {
             return Refusals.unknownRelation(name);
-        } else if (!caller.may(SequenceCommands.DRAW, sequence.access())) {
+        } else if (!Caller.of(command).may(SequenceCommands.DRAW, sequence.access())) {
             return AccessRefusals.denied("sequence " + name.name());
         }
-        Keys keys = table.keys();
-        KeyId hash = KeyId.hash(command.key());
-        Long known = keys.find(hash, sequence.keyHistory(), nowMillis);
-        if (known != null) {
-            return known(sequence, known);
+        answer = CounterRefusals.ofSeries(sequence, choice);
+        if (answer != null) {
+            return answer;
         }
+        KeyId hash = CounterKeys.keyId(choice.series(), command.key());
+        Long known = table.keys().find(hash, sequence.keyHistory(), nowMillis);
+        int day = choice.day();
+        if (known != null) {
+            day = CounterKeys.day(table.keys().tag(hash, sequence.keyHistory()));
+            answer = known(sequence, new CounterChoice(choice.series(), day), known);
+        } else {
+            answer =
+                    table.counterAccess()
+                            .run(
+                                    sequence,
+                                    choice,
+                                    CounterAccess.Use.DRAW,
+                                    one -> {
+                                        Answer refusal = asCode ? Codes.refusalOfNext(one) : null;
+                                        return refusal != null
+                                                ? refusal
+                                                : draw(one, command, hash, nowMillis);
+                                    });
+        }
+        return asCode ? Codes.of(answer, sequence, choice.series(), day) : answer;
+    }
+
+    private Answer draw(Sequence sequence, NumberForCommand command, KeyId hash, long nowMillis) {
         Answer refusal =
                 command.known()
                         ? SequenceRefusals.tooManyKeys()
@@ -61,19 +86,20 @@ public final class KeyCommands {
         if (refusal != null) {
             return refusal;
         }
-        Answer drawn = commands.draw(sequence, 1, true, caller, nowMillis, command.key());
+        Answer drawn = commands.draw(sequence, 1, true, nowMillis, command.key());
         if (drawn instanceof Answer.Rejected) {
             return drawn;
         }
         long number = sequence.lastValue();
-        keys.put(hash, table.keyOwners().historyOf(sequence), number, nowMillis);
+        int history = table.keyOwners().historyOf(sequence);
+        table.keys().put(hash, history, sequence.keyTag(sequence.day()), number, nowMillis);
         return new Answer.Granted(
                 sequence.id(), number, 1, sequence.definition().increment(), null);
     }
 
-    private static Answer known(Sequence sequence, long number) {
+    private static Answer known(Sequence sequence, CounterChoice first, long number) {
         Answer.Granted value = new Answer.Granted(sequence.id(), number, 1, 0, null);
-        Accounts accounts = sequence.accounts();
+        Accounts accounts = CounterReads.accounts(sequence, first);
         Account account = accounts == null ? null : accounts.find(number);
         return account != null && account.state() == Account.State.VOID
                 ? new Answer.Warned(value, AccountAnswers.voidKey(sequence.name(), account))
@@ -87,14 +113,14 @@ public final class KeyCommands {
         }
         if (table.keys().isFull(more)) {
             return SequenceRefusals.tooManyKeys();
-        } else if (!table.memory().hasRoom((long) more * HeapBytes.KEY)) {
+        } else if (!table.memory().hasRoom(more * Quotas.keyBytes(sequence))) {
             return Refusals.noMemory(more == 1 ? "another key" : "more keys");
         }
         return withinQuota ? Quotas.refusal(table, sequence, more, 0, 0) : null;
     }
 
     /** One key of {@link PackedKeys}. */
-    private record Added(KeyId hash, long number, long ageSeconds) {}
+    private record Added(KeyId hash, long number, long ageSeconds, long tag) {}
 
     /**
      * Adds the keys of a dump: all of them, or none if one has another number here. A key whose
@@ -113,13 +139,21 @@ public final class KeyCommands {
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn("sequence " + name.name());
         }
+        boolean tagged = PackedKeys.isTagged(command.packed());
         List<Added> added = new ArrayList<>();
         for (ByteBuffer packed = PackedKeys.read(command.packed()); packed.hasRemaining(); ) {
             added.add(
                     new Added(
                             new KeyId(packed.getLong(), packed.getLong()),
                             packed.getLong(),
-                            Math.max(0, packed.getInt())));
+                            Math.max(0, packed.getInt()),
+                            tagged ? packed.getLong() : Keys.NO_TAG));
+        }
+        if (!added.stream().allMatch(key -> fits(sequence, key.tag()))) {
+            return CounterRefusals.invalid(
+                    "these keys belong to a sequence whose SERIES, PER or FORMAT differs from that of "
+                            + CounterRefusals.shown(sequence),
+                    "");
         }
         int more = added.size();
         if (table.stamped()) {
@@ -133,6 +167,26 @@ public final class KeyCommands {
         return refusal != null ? refusal : add(sequence, added, nowMillis);
     }
 
+    private static boolean fits(Sequence sequence, long tag) {
+        return sequence.counters() == null
+                ? tag == Keys.NO_TAG
+                : CounterKeys.isTag(tag)
+                        && (CounterKeys.day(tag) != Days.NONE)
+                                == sequence.definition().numbering().needsDate();
+    }
+
+    /** Whether the sequence, or the counter of the key, will never issue the key's number. */
+    private static boolean isBehind(Sequence sequence, Added key) {
+        Counters counters = sequence.counters();
+        if (counters == null) {
+            return sequence.isBehind(key.number());
+        }
+        SequenceDefinition definition = sequence.definition();
+        long counter = CounterKeys.keyOfTag(key.tag(), definition.numbering());
+        return counters.isClosed(CounterKeys.day(counter), definition.numbering())
+                || counters.any(counter, one -> one.isBehind(key.number(), definition.increment()));
+    }
+
     /** Notes the conflicts, and returns how many of the keys are new. */
     private int check(Sequence sequence, List<Added> added, Conflicts conflicts, long nowMillis) {
         int unknown = 0;
@@ -142,6 +196,9 @@ public final class KeyCommands {
             if (known != null && known != key.number()) {
                 conflicts.add(
                         "the key of number " + key.number() + " has number " + known + " here");
+            } else if (known != null
+                    && table.keys().tag(key.hash(), sequence.keyHistory()) != key.tag()) {
+                conflicts.add("the key of number " + key.number() + " has another date here");
             } else if (known == null) {
                 unknown++;
                 Account account = accounts == null ? null : accounts.find(key.number());
@@ -164,13 +221,14 @@ public final class KeyCommands {
         int history = table.keyOwners().historyOf(sequence);
         int ahead = 0;
         for (Added key : added) {
-            if (!sequence.isBehind(key.number())) {
+            if (!isBehind(sequence, key)) {
                 ahead++;
             } else if (table.keys().find(key.hash(), history, nowMillis) == null) {
                 table.keys()
                         .put(
                                 key.hash(),
                                 history,
+                                key.tag(),
                                 key.number(),
                                 nowMillis - key.ageSeconds() * 1_000);
             }

@@ -3,8 +3,8 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.KeyId;
-import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.KeyTable;
@@ -12,16 +12,15 @@ import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.DumpedKeys;
+import io.nextval.sql.Numbering;
 import io.nextval.wire.codec.ByteWriter;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Ties the histories of {@link Keys} to the sequences of a table. The applying thread only. */
 public final class KeyOwners implements Keys.Owners {
@@ -43,7 +42,7 @@ public final class KeyOwners implements Keys.Owners {
     /** The history of the sequence's keys, which begins now if it has none. */
     int historyOf(Sequence sequence) {
         if (sequence.keyHistory() == 0) {
-            begin(sequence, table.keys().nextHistory());
+            begin(sequence.whole(), table.keys().nextHistory());
         }
         return sequence.keyHistory();
     }
@@ -54,6 +53,23 @@ public final class KeyOwners implements Keys.Owners {
             ids.remove(sequence.keyHistory());
             sequence.setKeyHistory(0);
         }
+    }
+
+    /**
+     * Forgets the keys whose numbers a counter will issue again, after it was moved from a value.
+     * Returns how many there were.
+     */
+    int forgetAhead(Selection selection, Sequence counter, long before) {
+        if (counter.keyCount() == 0 || selection.counter() == null || counter.isBehind(before)) {
+            return 0;
+        }
+        Numbering numbering = counter.definition().numbering();
+        return table.keys()
+                .forget(
+                        counter.keyHistory(),
+                        (tag, number) ->
+                                !counter.isBehind(number)
+                                        && CounterKeys.keyOfTag(tag, numbering) == selection.key());
     }
 
     private @Nullable Sequence owner(int history) {
@@ -68,8 +84,13 @@ public final class KeyOwners implements Keys.Owners {
     }
 
     @Override
-    public boolean hasAccount(int history, long number) {
+    public boolean hasAccount(int history, long tag, long number) {
         Sequence owner = owner(history);
+        Counters counters = owner == null ? null : owner.counters();
+        if (owner != null && counters != null) {
+            long key = CounterKeys.keyOfTag(tag, owner.definition().numbering());
+            return counters.any(key, counter -> counter.hasAccountAround(number));
+        }
         Accounts accounts = owner == null ? null : owner.accounts();
         return table.stamped() && accounts != null && accounts.spans(number);
     }
@@ -110,7 +131,7 @@ public final class KeyOwners implements Keys.Owners {
             Account account = latestFirst.next();
             KeyId hash = account.key() == null ? null : KeyId.hash(account.key());
             if (hash != null && keys.find(hash, sequence.keyHistory(), nowMillis) == null) {
-                keys.put(hash, historyOf(sequence), account.number(), nowMillis);
+                keys.put(hash, historyOf(sequence), Keys.NO_TAG, account.number(), nowMillis);
             }
         }
     }
@@ -125,7 +146,7 @@ public final class KeyOwners implements Keys.Owners {
                         part * segments,
                         segments,
                         (high, low, value, mark) -> {
-                            if (table.keys().isExpired(value, mark, nowMillis)) {
+                            if (table.keys().isExpired(high, low, value, mark, nowMillis)) {
                                 return;
                             }
                             int history = Keys.historyOf(mark);
@@ -139,18 +160,31 @@ public final class KeyOwners implements Keys.Owners {
                             out.writeFixedLong(value);
                             long seconds = nowMillis / 1_000 - Keys.secondsOf(mark);
                             out.writeFixedInt((int) Math.min(seconds, Integer.MAX_VALUE));
+                            long tag = table.keys().tag(hash, history);
+                            if (tag != Keys.NO_TAG) {
+                                out.writeFixedLong(tag);
+                            }
                         });
         List<DumpedKeys> dumped = new ArrayList<>();
-        int bytes = CommandLimits.ADDED_KEYS_MAX * PackedKeys.KEY_BYTES;
         byHistory.forEach(
-                (history, packed) -> {
-                    SequenceName name = Objects.requireNonNull(owner(history)).name();
-                    for (int from = 0; from < packed.size(); from += bytes) {
-                        int to = Math.min(packed.size(), from + bytes);
-                        dumped.add(
-                                new DumpedKeys(name, PackedKeys.write(packed.array(), from, to)));
-                    }
-                });
+                (history, packed) -> split(Objects.requireNonNull(owner(history)), packed, dumped));
         return dumped;
+    }
+
+    /** Cuts the keys of a sequence into texts that one command can carry. */
+    private static void split(Sequence owner, ByteWriter packed, List<DumpedKeys> dumped) {
+        boolean tagged = owner.counters() != null;
+        int bytes =
+                tagged
+                        ? PackedKeys.TAGGED_KEYS_MAX * PackedKeys.TAGGED_KEY_BYTES
+                        : CommandLimits.ADDED_KEYS_MAX * PackedKeys.KEY_BYTES;
+        for (int from = 0; from < packed.size(); from += bytes) {
+            int to = Math.min(packed.size(), from + bytes);
+            String text =
+                    tagged
+                            ? PackedKeys.writeTagged(packed.array(), from, to)
+                            : PackedKeys.write(packed.array(), from, to);
+            dumped.add(new DumpedKeys(owner.name(), text));
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.SequenceMemory;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,7 +34,7 @@ public final class LargestSequences {
     }
 
     private static long bytes(Sequence sequence) {
-        return HeapBytes.sequence(sequence.name(), sequence.accounts() != null)
+        return HeapBytes.sequence(sequence.name(), sequence.definition())
                 + HeapBytes.text(sequence.comment())
                 + (long) sequence.access().grants().size() * HeapBytes.GRANT
                 + Quotas.bytes(sequence);

@@ -1,19 +1,23 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
+import io.nextval.server.state.view.CounterInfo;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceAccounts;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link SequenceList} of a {@link SequenceTable}. */
 public final class ListedSequences implements SequenceList {
@@ -83,6 +87,30 @@ public final class ListedSequences implements SequenceList {
         long now = Math.max(nowMillis, logTimeMillis);
         for (Sequence sequence : sequences) {
             reader.accept(sequence.info(now));
+        }
+    }
+
+    @Override
+    public List<CounterList> counters(Predicate<SequenceName> test) {
+        List<CounterList> found = new ArrayList<>();
+        for (Sequence sequence : sequences) {
+            Counters counters = sequence.counters();
+            if (counters != null && test.test(sequence.name())) {
+                found.add(new ListedCounters(sequence.info(logTimeMillis), counters));
+            }
+        }
+        return found;
+    }
+
+    private record ListedCounters(SequenceInfo sequence, Counters counters) implements CounterList {
+        @Override
+        public Iterator<Counter> from(long key) {
+            return counters.from(key);
+        }
+
+        @Override
+        public @Nullable CounterInfo find(String series, int periodStart) {
+            return counters.find(CounterKeys.key(series, periodStart), series);
         }
     }
 }

@@ -8,13 +8,10 @@ import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Caller;
-import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one sequence from taking the room of all others. Stateless; the applying thread only.
@@ -68,13 +65,13 @@ final class Quotas {
                 (!ofKeys || leavesReserve(sequence.keyCount(), keys, freeKeys))
                         && (!ofAccounts
                                 || leavesReserve(
-                                        accountBytes(sequence),
+                                        sequence.accountBytes(),
                                         accountBytes,
                                         freeAccountBytes(table)))
                         && (!(ofKeys || ofAccounts)
                                 || leavesReserve(
                                         bytes(sequence),
-                                        keys * HeapBytes.KEY + accountBytes,
+                                        keys * keyBytes(sequence) + accountBytes,
                                         table.memory().freeBytes()));
         return fits ? null : reserved(sequence);
     }
@@ -87,7 +84,7 @@ final class Quotas {
                 || sequence.quota().accounts() != Quota.DEFAULT
                 || !table.memory().budget().isSet()
                 || (leavesReserve(
-                                accountBytes(sequence) / 2,
+                                sequence.accountBytes() / 2,
                                 bytes,
                                 freeAccountBytes(table)
                                         + table.memory().budget().reasonReserveBytes())
@@ -106,14 +103,30 @@ final class Quotas {
         return StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX - table.accountBook().heapBytes();
     }
 
-    private static long accountBytes(Sequence sequence) {
-        Accounts accounts = sequence.accounts();
-        return accounts == null ? 0 : accounts.heapBytes();
+    /** Why the sequence may not have so many more counters, of so many bytes; or null. */
+    static @Nullable Answer refusalOfCounters(
+            SequenceTable table, Sequence sequence, long more, long bytes) {
+        Counters counters = Objects.requireNonNull(sequence.counters());
+        if (counters.quota() != Quota.DEFAULT) {
+            return counters.count() + more > counters.quota()
+                    ? exceeded(sequence, counters.quota(), "COUNTERS", "counters")
+                    : null;
+        }
+        return leavesReserve(bytes(sequence), bytes, table.memory().freeBytes())
+                ? null
+                : reserved(sequence);
     }
 
-    /** What the keys and accounts of a sequence count toward the memory budget. */
+    /** What one key of a sequence counts toward the memory budget; a tag counts as much again. */
+    static long keyBytes(Sequence sequence) {
+        return sequence.whole().counters() == null ? HeapBytes.KEY : 2L * HeapBytes.KEY;
+    }
+
+    /** What the keys, accounts and counters of a sequence count toward the memory budget. */
     static long bytes(Sequence sequence) {
-        return (long) sequence.keyCount() * HeapBytes.KEY + accountBytes(sequence);
+        return sequence.keyCount() * keyBytes(sequence)
+                + sequence.accountBytes()
+                + sequence.whole().counterBytes();
     }
 
     private static Answer exceeded(Sequence sequence, long quota, String keyword, String what) {

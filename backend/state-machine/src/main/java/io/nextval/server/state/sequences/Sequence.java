@@ -3,17 +3,19 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.BlockLeases;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.Grid;
 import io.nextval.server.state.Quota;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
+import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Wrap;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +76,14 @@ public final class Sequence implements Cloneable {
     /** Null before the first draw that was counted. */
     private @Nullable RecentDraws draws;
 
-    /** Null unless its definition says that it keeps them. */
+    /** Null unless its definition says that it keeps them, and it has no counters. */
     private @Nullable Accounts accounts;
+
+    /** Null unless its numbers come from counters; its own position is then unused. */
+    private @Nullable Counters counters;
+
+    /** Null unless this object stands for one counter, see {@link CounterAccess}. */
+    private @Nullable Selection selection;
 
     /** That of the table when it got this object, see {@link SequenceTable#find(long)}. */
     private int stamp;
@@ -102,7 +110,62 @@ public final class Sequence implements Cloneable {
         magnitude = increment < 0 ? -increment : increment;
         limit = increment < 0 ? definition.minValue() : definition.maxValue();
         restart = increment < 0 ? definition.maxValue() : definition.minValue();
-        accounts = definition.accounts() ? new Accounts(increment < 0) : null;
+        counters = definition.numbering().hasCounters() ? new Counters() : null;
+        accounts = definition.accounts() && counters == null ? new Accounts(increment < 0) : null;
+    }
+
+    /** One counter of this sequence at a position, without accounts so far. */
+    Sequence counter(Selection which, long value, boolean called) {
+        Sequence counter = shallowCopy();
+        counter.counters = null;
+        counter.selection = which;
+        counter.lastValue = value;
+        counter.isCalled = called;
+        counter.accounts = definition.accounts() ? new Accounts(increment < 0) : null;
+        return counter;
+    }
+
+    @Nullable Counters counters() {
+        return counters;
+    }
+
+    long counterBytes() {
+        return counters == null ? 0 : counters.heapBytes();
+    }
+
+    /** The counter that this object stands for; null if it is a whole sequence. */
+    @Nullable Selection selection() {
+        return selection;
+    }
+
+    /** The sequence that has this counter, or else this one. */
+    Sequence whole() {
+        return selection == null ? this : selection.whole();
+    }
+
+    /** The series of this counter; empty if there is none. */
+    String series() {
+        return selection == null ? "" : selection.series();
+    }
+
+    /** The date for which this counter was selected, see {@link Days}. */
+    int day() {
+        return selection == null ? Days.NONE : selection.day();
+    }
+
+    /** The tag of an idempotency key that gets a number here for a date. */
+    long keyTag(int day) {
+        return selection == null ? Keys.NO_TAG : CounterKeys.tag(selection.key(), day);
+    }
+
+    /** Whether it has issued a number, or was moved. */
+    boolean isUsed() {
+        return counters != null
+                ? counters.isUsed()
+                : isCalled
+                        || lastValue != definition.start()
+                        || keyCount > 0
+                        || (accounts != null && accounts.last() != null);
     }
 
     public long id() {
@@ -163,7 +226,7 @@ public final class Sequence implements Cloneable {
 
     /** See {@link io.nextval.server.state.keys.Keys}. */
     public int keyHistory() {
-        return keyHistory;
+        return whole().keyHistory;
     }
 
     void setKeyHistory(int history) {
@@ -172,15 +235,23 @@ public final class Sequence implements Cloneable {
     }
 
     int keyCount() {
-        return keyCount;
+        return whole().keyCount;
     }
 
     void countKeys(int more) {
         keyCount += more;
     }
 
+    /** The accounts of the whole sequence. */
     long accountCount() {
-        return accounts == null ? 0 : accounts.count();
+        Counters all = whole().counters;
+        return all != null ? all.accountCount() : accounts == null ? 0 : accounts.count();
+    }
+
+    /** What those take of the memory budget. */
+    long accountBytes() {
+        Counters all = whole().counters;
+        return all != null ? all.accountBytes() : accounts == null ? 0 : accounts.heapBytes();
     }
 
     Quota quota() {
@@ -202,11 +273,16 @@ public final class Sequence implements Cloneable {
     /** The same sequence once more, which does not change with this one. */
     @Override
     protected Sequence clone() {
+        Sequence copy = shallowCopy();
+        copy.draws = draws == null ? null : draws.copy();
+        copy.accounts = accounts == null ? null : accounts.copy();
+        copy.counters = counters == null ? null : counters.copy();
+        return copy;
+    }
+
+    private Sequence shallowCopy() {
         try {
-            Sequence copy = (Sequence) super.clone();
-            copy.draws = draws == null ? null : draws.copy();
-            copy.accounts = accounts == null ? null : accounts.copy();
-            return copy;
+            return (Sequence) super.clone();
         } catch (CloneNotSupportedException e) {
             throw new BrokenStateException("a sequence can not be copied: " + e);
         }
@@ -233,6 +309,9 @@ public final class Sequence implements Cloneable {
         altered.draws = draws;
         if (altered.accounts != null && accounts != null && accounts.last() != null) {
             altered.accounts = accounts;
+        }
+        if (altered.counters != null && counters != null) {
+            altered.counters = counters;
         }
         altered.keyHistory = keyHistory;
         altered.keyCount = keyCount;
@@ -325,13 +404,14 @@ public final class Sequence implements Cloneable {
     }
 
     private SequenceUsage sequenceUsage() {
-        return keyCount == 0 && accounts == null && quota.equals(Quota.DEFAULTS)
+        return keyCount == 0 && accounts == null && counters == null && quota.equals(Quota.DEFAULTS)
                 ? SequenceUsage.NONE
                 : new SequenceUsage(
                         keyCount,
                         accountCount(),
                         accounts == null ? null : accounts.forgotten(),
-                        quota);
+                        quota,
+                        counters == null ? null : counters.summary());
     }
 
     /**
@@ -432,6 +512,11 @@ public final class Sequence implements Cloneable {
             after = steps != 0 ? steps - 1 : definition.cycle() ? stepsFrom(restart) : 0;
         }
         return next(Long.compareUnsigned(count - 1, after) <= 0 ? count : after + 1, false);
+    }
+
+    /** What a draw of one value would answer. */
+    Answer previewNext() {
+        return shallowCopy().next(1, true);
     }
 
     private Answer grant(long first, long count) {

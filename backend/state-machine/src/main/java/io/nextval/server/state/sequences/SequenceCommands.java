@@ -3,6 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.GrantOnSequenceCommand;
@@ -29,15 +30,14 @@ import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.SequenceDefinition;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the clients of a sequencer group ask of its sequences, by PostgreSQL's rules and with its
@@ -58,7 +58,7 @@ public final class SequenceCommands {
         this.locks = locks;
     }
 
-    public Answer next(NextCommand command, Caller caller, long nowMillis) {
+    public Answer next(NextCommand command, CounterChoice choice, Caller caller, long nowMillis) {
         long id = command.sequenceId();
         if (!table.owns(Slots.ofId(id))) {
             return Answers.MOVED;
@@ -69,34 +69,81 @@ public final class SequenceCommands {
         }
         return sequence.locked()
                 ? Answers.BUSY
-                : draw(sequence, command.count(), command.atomic(), caller, nowMillis, null);
+                : drawFrom(sequence, choice, command.count(), command.atomic(), caller, nowMillis);
     }
 
-    public Answer nextByName(NextByNameCommand command, Caller caller, long nowMillis) {
+    /**
+     * Draws by name.
+     *
+     * @param asCode whether the one number is answered with its text
+     */
+    public Answer nextByName(
+            NextByNameCommand command,
+            CounterChoice choice,
+            boolean asCode,
+            Caller caller,
+            long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
             return answer;
         }
         Sequence sequence = table.find(name);
-        return sequence == null
-                ? Refusals.unknownRelation(name)
-                : draw(sequence, command.count(), command.atomic(), caller, nowMillis, null);
+        if (sequence == null) {
+            return Refusals.unknownRelation(name);
+        }
+        return asCode
+                ? drawCode(sequence, choice, caller, nowMillis)
+                : drawFrom(sequence, choice, command.count(), command.atomic(), caller, nowMillis);
     }
 
-    /**
-     * @param key what the account of the number says that it was drawn for; null for nothing
-     */
-    Answer draw(
+    private Answer drawFrom(
             Sequence sequence,
+            CounterChoice choice,
             long count,
             boolean atomic,
             Caller caller,
-            long nowMillis,
-            @Nullable String key) {
+            long nowMillis) {
+        if (!caller.may(DRAW, sequence.access())) {
+            return AccessRefusals.denied(shown(sequence));
+        } else if (sequence.counters() == null && choice.series().isEmpty()) {
+            return draw(sequence, count, atomic, nowMillis, null);
+        }
+        return table.counterAccess()
+                .run(
+                        sequence,
+                        choice,
+                        Use.DRAW,
+                        counter -> draw(counter, count, atomic, nowMillis, null));
+    }
+
+    private Answer drawCode(
+            Sequence sequence, CounterChoice choice, Caller caller, long nowMillis) {
         if (!caller.may(DRAW, sequence.access())) {
             return AccessRefusals.denied(shown(sequence));
         }
+        Answer drawn =
+                table.counterAccess()
+                        .run(
+                                sequence,
+                                choice,
+                                Use.DRAW,
+                                counter -> {
+                                    Answer refusal = Codes.refusalOfNext(counter);
+                                    return refusal != null
+                                            ? refusal
+                                            : draw(counter, 1, true, nowMillis, null);
+                                });
+        return Codes.of(drawn, sequence, choice.series(), choice.day());
+    }
+
+    /**
+     * Draws from a sequence without counters, or from one counter, for a caller who may.
+     *
+     * @param key what the account of the number says that it was drawn for; null for nothing
+     */
+    Answer draw(
+            Sequence sequence, long count, boolean atomic, long nowMillis, @Nullable String key) {
         AccountBook book = table.accountBook();
         Answer refusal = AccountCommands.refusal(sequence, count, key, table);
         if (refusal != null) {
@@ -164,7 +211,7 @@ public final class SequenceCommands {
         if (table.size() >= StateLimits.SEQUENCES_PER_GROUP_MAX) {
             return SequenceRefusals.tooManySequences(table.group());
         }
-        if (!table.memory().hasRoom(HeapBytes.sequence(name, definition.accounts()))) {
+        if (!table.memory().hasRoom(HeapBytes.sequence(name, definition))) {
             return Refusals.noMemory("another sequence");
         }
         long id = table.nextId(slot);
@@ -236,11 +283,21 @@ public final class SequenceCommands {
         if (to.problem() != null) {
             return SequenceRefusals.badDefinition(to.problem());
         }
+        Answer refusal =
+                CounterCommands.refusalToAlter(sequence, to.definition(), command.restart());
+        if (refusal != null) {
+            return refusal;
+        }
+        long numbering = HeapBytes.numbering(to.definition().numbering());
+        if (!table.memory()
+                .hasRoom(numbering - HeapBytes.numbering(sequence.definition().numbering()))) {
+            return Refusals.noMemory("a longer definition");
+        }
         Accounts accounts = sequence.accounts();
         if (accounts != null && to.definition().accounts() && !to.goesOn(accounts)) {
             return AccountAnswers.wouldGoBack(name, accounts.last());
         }
-        if (accounts == null
+        if (!sequence.definition().accounts()
                 && to.definition().accounts()
                 && !table.memory().hasRoom(HeapBytes.ACCOUNT_LIST)) {
             return Refusals.noMemory("more accounts");
@@ -273,7 +330,10 @@ public final class SequenceCommands {
             Sequence sequence, Alteration to, boolean restart, long nowMillis) {
         int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
         Sequence altered = sequence.altered(to);
-        long accounts = sequence.accountCount() - altered.accountCount();
+        long accounts =
+                altered.definition().accounts()
+                        ? sequence.accountCount() - altered.accountCount()
+                        : sequence.accountCount();
         boolean endsKeys = restart && !keepsKeys(altered);
         boolean expiresKeys =
                 !endsKeys
@@ -294,6 +354,10 @@ public final class SequenceCommands {
         if (sequence.accounts() != altered.accounts()) {
             table.close(sequence.accounts());
         }
+        Counters counters = altered.counters();
+        if (counters != null && sequence.definition().accounts() && !to.definition().accounts()) {
+            CounterCommands.dropAccounts(table, altered, counters);
+        }
         table.exhaustionMarks().moved(altered, markBefore, nowMillis);
         keys -= expiresKeys ? table.keys().countKept(altered.keyHistory(), nowMillis) : 0;
         return loss(sequence, Math.max(0, keys), accounts);
@@ -305,12 +369,23 @@ public final class SequenceCommands {
         return table.stamped() && accounts != null && accounts.last() != null;
     }
 
-    public Answer setValue(SetValueCommand command, Caller caller, long nowMillis) {
+    public Answer setValue(
+            SetValueCommand command, CounterChoice choice, Caller caller, long nowMillis) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
                 sequence ->
                         caller.may(Privileges.UPDATE, sequence.access())
-                                ? set(sequence, command.value(), command.called(), nowMillis)
+                                ? table.counterAccess()
+                                        .run(
+                                                sequence,
+                                                choice,
+                                                Use.SET,
+                                                one ->
+                                                        set(
+                                                                one,
+                                                                command.value(),
+                                                                command.called(),
+                                                                nowMillis))
                                 : AccessRefusals.denied(shown(sequence)));
     }
 
@@ -325,7 +400,10 @@ public final class SequenceCommands {
         long before = sequence.lastValue();
         Answer.Granted set = sequence.set(value, called);
         NoticeText loss = null;
-        if (!keepsKeys(sequence)) {
+        Selection counter = sequence.selection();
+        if (counter != null) {
+            loss = loss(sequence, table.keyOwners().forgetAhead(counter, sequence, before), 0);
+        } else if (!keepsKeys(sequence)) {
             loss = loss(sequence, sequence.keyCount(), 0);
             table.keyOwners().end(sequence);
         }
@@ -337,12 +415,23 @@ public final class SequenceCommands {
     }
 
     /** Answers with the last value afterwards, or with none if nothing was drawn or skipped yet. */
-    public Answer advance(AdvanceCommand command, Caller caller, long nowMillis) {
+    public Answer advance(
+            AdvanceCommand command, CounterChoice choice, Caller caller, long nowMillis) {
         return table.change(
                 new SequenceName(command.schema(), command.name()),
                 sequence ->
                         caller.may(Privileges.UPDATE, sequence.access())
-                                ? advance(sequence, command.value(), command.reason(), nowMillis)
+                                ? table.counterAccess()
+                                        .run(
+                                                sequence,
+                                                choice,
+                                                Use.ADVANCE,
+                                                one ->
+                                                        advance(
+                                                                one,
+                                                                command.value(),
+                                                                command.reason(),
+                                                                nowMillis))
                                 : AccessRefusals.denied(shown(sequence)));
     }
 

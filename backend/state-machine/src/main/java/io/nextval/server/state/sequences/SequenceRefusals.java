@@ -54,7 +54,8 @@ final class SequenceRefusals {
                 "Give it the definition that it has there.");
     }
 
-    static Answer outOfBounds(String function, String name, long value, SequenceDefinition d) {
+    static Answer.Rejected outOfBounds(
+            String function, String name, long value, SequenceDefinition d) {
         return Refusals.rejected(
                 SqlState.NUMBER_OUT_OF_RANGE,
                 function

@@ -17,9 +17,6 @@ import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sequences of a group, by id and by name, and the slots it owns. The applying thread only.
@@ -58,6 +56,7 @@ public final class SequenceTable {
 
     private final KeyOwners keyOwners = new KeyOwners(this);
     private final Keys keys = new Keys(keyOwners);
+    private final CounterAccess counterAccess = new CounterAccess(this);
     private volatile boolean stamped;
 
     /** Sequences with an option that came after the first release. */
@@ -130,6 +129,10 @@ public final class SequenceTable {
         commentBytes -= bytes(sequence.comment());
         grantCount -= sequence.access().grants().size();
         close(sequence.accounts());
+        Counters all = sequence.counters();
+        if (all != null) {
+            all.all().forEach(counter -> close(counter.accounts()));
+        }
         droppedBlocks.add(name, sequence.blockUntilMillis(), nowMillis);
         droppedNumbers.add(sequence, nowMillis, memory.budget().droppedBytesMax());
     }
@@ -205,7 +208,7 @@ public final class SequenceTable {
     }
 
     /** Runs a command on the sequence of this name, or says why it cannot run. */
-    Answer change(SequenceName name, Function<Sequence, Answer> command) {
+    public Answer change(SequenceName name, Function<Sequence, Answer> command) {
         Answer answer = unavailable(name);
         if (answer != null) {
             return answer;
@@ -398,6 +401,11 @@ public final class SequenceTable {
         if (accounts != null) {
             accounts.close(accountBook);
         }
+    }
+
+    /** Runs commands on single counters. */
+    public CounterAccess counterAccess() {
+        return counterAccess;
     }
 
     /** Which key got which number. */

@@ -18,10 +18,8 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The sequences of a snapshot, see {@link SnapshotFormat}. */
 public final class SequenceTableCodec {
@@ -57,7 +55,10 @@ public final class SequenceTableCodec {
         out.writeUnsigned(table.size());
     }
 
-    /** One sequence, without the pages of its accounts, which follow; they come by their ids. */
+    /**
+     * One sequence, without the pages of its accounts and its counters, which follow; they come by
+     * their ids.
+     */
     public static void write(ByteWriter out, int version, Sequence sequence, long logTimeMillis) {
         out.writeUnsigned(sequence.id());
         out.writeText(sequence.name().schema());
@@ -200,6 +201,14 @@ public final class SequenceTableCodec {
             }
             if (sequence.accounts() != null) {
                 readAccounts(sequence, version);
+            }
+            Counters counters = sequence.counters();
+            in.require(
+                    version >= SnapshotFormat.WITH_BUDGET
+                            || sequence.definition().numbering().isNone(),
+                    "series before their version,");
+            if (counters != null) {
+                CountersCodec.read(in, version, table, sequence, counters);
             }
         }
     }

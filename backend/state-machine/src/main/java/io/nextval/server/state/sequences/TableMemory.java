@@ -3,7 +3,6 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
-
 import java.util.Map;
 
 /**
@@ -15,6 +14,7 @@ public final class TableMemory {
     private MemoryBudget budget = MemoryBudget.NONE;
     private long sequenceBytes;
     private long commentBytes;
+    private long counterBytes;
 
     TableMemory(SequenceTable table) {
         this.table = table;
@@ -30,14 +30,21 @@ public final class TableMemory {
 
     /** Counts a sequence and its comment as they are now. */
     void add(Sequence sequence) {
-        sequenceBytes += HeapBytes.sequence(sequence.name(), sequence.definition().accounts());
+        sequenceBytes += HeapBytes.sequence(sequence.name(), sequence.definition());
         commentBytes += HeapBytes.text(sequence.comment());
+        counterBytes += sequence.counterBytes();
     }
 
     /** Undoes {@link #add}. */
     void remove(Sequence sequence) {
-        sequenceBytes -= HeapBytes.sequence(sequence.name(), sequence.definition().accounts());
+        sequenceBytes -= HeapBytes.sequence(sequence.name(), sequence.definition());
         commentBytes -= HeapBytes.text(sequence.comment());
+        counterBytes -= sequence.counterBytes();
+    }
+
+    /** The counters of a sequence have grown by so many bytes, or shrunk. */
+    void countCounters(long more) {
+        counterBytes += more;
     }
 
     /** Whether the data may grow by so many bytes; it may always stay as it is, or shrink. */
@@ -62,6 +69,7 @@ public final class TableMemory {
     long dataBytes() {
         return sequenceBytes
                 + commentBytes
+                + counterBytes
                 + keyBytes()
                 + grantBytes()
                 + table.accountBook().heapBytes()
@@ -69,7 +77,7 @@ public final class TableMemory {
     }
 
     private long keyBytes() {
-        return (long) table.keys().table().size() * HeapBytes.KEY;
+        return ((long) table.keys().table().size() + table.keys().tags().size()) * HeapBytes.KEY;
     }
 
     private long grantBytes() {
@@ -80,6 +88,7 @@ public final class TableMemory {
     public void addTo(Map<Kind, Long> bytes) {
         bytes.put(Kind.SEQUENCES, sequenceBytes);
         bytes.put(Kind.COMMENTS, commentBytes);
+        bytes.put(Kind.COUNTERS, counterBytes);
         bytes.put(Kind.KEYS, keyBytes());
         bytes.put(Kind.GRANTS, grantBytes());
         bytes.put(Kind.ACCOUNTS, table.accountBook().heapBytes());

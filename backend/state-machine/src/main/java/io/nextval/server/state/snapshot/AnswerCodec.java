@@ -9,7 +9,6 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Wrap;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,6 +23,7 @@ public final class AnswerCodec {
     private static final int HELD = 7;
     private static final int CREATED = 8;
     private static final int WARNED = 9;
+    private static final int CODED = 10;
 
     private static final int TEXT_BYTES_MAX = 16_384;
 
@@ -64,6 +64,11 @@ public final class AnswerCodec {
             writeGranted(out, warned.value());
             out.writeText(warned.warning().sqlState());
             out.writeText(warned.warning().message());
+        } else if (answer instanceof Answer.Coded coded) {
+            out.writeByte(CODED);
+            out.writeText(coded.code());
+            NoticeText warning = coded.warning();
+            write(out, warning == null ? coded.value() : new Answer.Warned(coded.value(), warning));
         } else if (answer instanceof Answer.Held held) {
             out.writeByte(HELD);
             out.writeUnsigned(held.untilLogMillis());
@@ -115,6 +120,7 @@ public final class AnswerCodec {
             case GRANTED_WRAPPING -> readGranted(in, true);
             case DONE -> readDone(in);
             case WARNED -> readWarned(in);
+            case CODED -> readCoded(in);
             case REJECTED ->
                     new Answer.Rejected(
                             text(in, "SQLSTATE"),
@@ -130,7 +136,18 @@ public final class AnswerCodec {
         };
     }
 
-    private static Answer readWarned(ByteReader in) {
+    private static Answer readCoded(ByteReader in) {
+        String code = text(in, "code");
+        int tag = in.readByte("answer tag");
+        if (tag == WARNED) {
+            Answer.Warned warned = readWarned(in);
+            return new Answer.Coded(warned.value(), code, warned.warning());
+        }
+        in.require(tag == GRANTED, "a text without a value,");
+        return new Answer.Coded(readGranted(in, false), code, null);
+    }
+
+    private static Answer.Warned readWarned(ByteReader in) {
         in.require(in.readByte("answer tag") == GRANTED, "a warning without a value,");
         return new Answer.Warned(
                 readGranted(in, false), new NoticeText(text(in, "SQLSTATE"), text(in, "message")));

@@ -1,7 +1,6 @@
 package io.nextval.server.state.snapshot;
 
 import io.nextval.server.state.GroupState;
-
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -44,7 +43,10 @@ import java.util.zip.CRC32C;
  *            | has a comment, comment | access | end of blocks in log time, 0 = never
  *            | recent draws, from version 7 on | number of the history of its keys, from version 8 on
  *            | has a quota, and if so that of keys and of accounts, from version 9 on
- *            | accounts, if its definition has them
+ *            | counters if its definition has them, or else accounts if it has those
+ * counters  := first open date | values that a new counter skips | quota
+ *            | n, (series, first day of the period, last value, is called, has accounts, accounts)
+ *              by key, see CounterKeys, and then by series…
  * accounts  := is one forgotten, and if so the last such number
  *            | n, name of a user of restored accounts…, from version 9 on | n, (n, bytes of a page)…, see
  *              PackedAccounts, by number as they were drawn
@@ -61,6 +63,7 @@ import java.util.zip.CRC32C;
  * keys      := last history | swept segment, and when in seconds of log time
  *            | n, (id (16 bytes), number (8 bytes), history (4 bytes),
  *              log time of the draw in seconds (4 bytes)) by id…
+ *            | if any key has a tag: n, (id, tag (8 bytes), history, 0 (4 bytes)) by id…
  * </pre>
  *
  * A state is written as the oldest version that can hold it, so that nodes can read it that know no
@@ -84,7 +87,10 @@ public final class SnapshotFormat {
     /** The first that has keys, and options of sequences that came with them. */
     public static final int WITH_KEYS = 8;
 
-    /** The first that has a memory budget, quotas, and accounts with dates and skipped ranges. */
+    /**
+     * The first that has a memory budget, quotas, counters, and accounts with dates and skipped
+     * ranges.
+     */
     public static final int WITH_BUDGET = 9;
 
     static final int VERSION = WITH_BUDGET;

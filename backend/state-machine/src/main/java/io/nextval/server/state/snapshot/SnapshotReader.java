@@ -9,7 +9,6 @@ import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.LocksCodec;
 import io.nextval.server.state.sequences.SequenceTableCodec;
 import io.nextval.wire.codec.ByteReader;
-
 import java.nio.ByteBuffer;
 
 /**
@@ -52,6 +51,9 @@ public final class SnapshotReader {
             Keys keys = state.sequences().keys();
             int count = KeysCodec.readBefore(in, keys, logTimeMillis);
             KeysCodec.read(in, keys, count, logTimeMillis);
+            if (version >= SnapshotFormat.WITH_BUDGET && in.remaining() > 0) {
+                KeysCodec.readTags(in, keys);
+            }
         }
         state.publishSizes();
         in.require(in.remaining() == 0, in.remaining() + " bytes too many");

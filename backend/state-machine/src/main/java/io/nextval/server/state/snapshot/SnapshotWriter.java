@@ -10,12 +10,12 @@ import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.KeysCodec;
 import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.server.state.sequences.CountersCodec;
 import io.nextval.server.state.sequences.LocksCodec;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.SequenceTableCodec;
 import io.nextval.wire.codec.ByteWriter;
-
 import java.util.zip.CRC32C;
 
 /**
@@ -38,6 +38,7 @@ public final class SnapshotWriter {
     private final PagedTable.View<Sequence> sequences;
     private final ByteWriter behind;
     private final KeyTable.View keys;
+    private final KeyTable.View tags;
 
     public SnapshotWriter(GroupState state) {
         SequenceTable table = state.sequences();
@@ -69,6 +70,7 @@ public final class SnapshotWriter {
             KeysCodec.writeBefore(behind, table.keys());
         }
         keys = table.keys().table().view();
+        tags = table.keys().tags().view();
     }
 
     private static ByteWriter writer(long bytes) {
@@ -81,6 +83,7 @@ public final class SnapshotWriter {
             return writeAll(out);
         } finally {
             keys.end();
+            tags.end();
         }
     }
 
@@ -96,19 +99,32 @@ public final class SnapshotWriter {
                 AccountsCodec.writePage(piece, accounts, page);
                 bytes += writeFull(piece, checksum, out);
             }
+            bytes += writeCounters(sequence, piece, checksum, out);
         }
         bytes += write(piece, checksum, out);
         bytes += write(behind, checksum, out);
         piece.clear();
-        bytes += writeKeys(piece, checksum, out);
+        bytes += writeKeys(keys, piece, checksum, out);
+        if (tags.size() > 0) {
+            piece.writeUnsigned(tags.size());
+            bytes += writeKeys(tags, piece, checksum, out);
+        }
         piece.writeFixedInt((int) checksum.getValue());
         return bytes + write(piece, checksum, out);
     }
 
-    private <E extends Exception> long writeKeys(ByteWriter piece, CRC32C checksum, Sink<E> out)
-            throws E {
+    private <E extends Exception> long writeCounters(
+            Sequence sequence, ByteWriter piece, CRC32C checksum, Sink<E> out) throws E {
         long[] bytes = {0};
-        keys.read(
+        CountersCodec.write(
+                piece, version, sequence, () -> bytes[0] += writeFull(piece, checksum, out));
+        return bytes[0];
+    }
+
+    private static <E extends Exception> long writeKeys(
+            KeyTable.View table, ByteWriter piece, CRC32C checksum, Sink<E> out) throws E {
+        long[] bytes = {0};
+        table.read(
                 (high, low, value, mark) -> {
                     KeysCodec.write(piece, high, low, value, mark);
                     if (piece.size() >= PIECE_BYTES) {

@@ -1,8 +1,8 @@
 package io.nextval.server.state.view;
 
-import org.jspecify.annotations.Nullable;
-
+import io.nextval.sql.Days;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a sequence knows of one of its numbers, or of a range that it skipped. Immutable.
@@ -19,6 +19,7 @@ import java.util.Objects;
  * @param ender who did that; 0 while it is open
  * @param reason why it is void or skipped; otherwise null
  * @param span the rest of a skipped range; otherwise null
+ * @param day the date of the document, if its sequence needs one; see {@link Days}
  */
 public record Account(
         long number,
@@ -29,7 +30,8 @@ public record Account(
         long endedMillis,
         long ender,
         @Nullable String reason,
-        @Nullable Span span) {
+        @Nullable Span span,
+        int day) {
 
     /** What became of a number. */
     public enum State {
@@ -63,6 +65,20 @@ public record Account(
 
     /** Where a range ends, and the sequence's increment within it. */
     public record Span(long last, long step) {}
+
+    /** An account without the date of a document. */
+    public Account(
+            long number,
+            long drawnMillis,
+            long drawer,
+            @Nullable String key,
+            State state,
+            long endedMillis,
+            long ender,
+            @Nullable String reason,
+            @Nullable Span span) {
+        this(number, drawnMillis, drawer, key, state, endedMillis, ender, reason, span, Days.NONE);
+    }
 
     /** The account of a number that was just drawn. */
     public static Account drawn(long number, long wallMillis, long user, @Nullable String key) {
@@ -104,12 +120,29 @@ public record Account(
      */
     public Account ended(@Nullable String why, long wallMillis, long user) {
         State end = why == null ? State.SETTLED : State.VOID;
-        return new Account(number, drawnMillis, drawer, key, end, wallMillis, user, why, null);
+        return new Account(number, drawnMillis, drawer, key, end, wallMillis, user, why, null, day);
     }
 
     public Account withKey(String text) {
         return new Account(
-                number, drawnMillis, drawer, text, state, endedMillis, ender, reason, span);
+                number, drawnMillis, drawer, text, state, endedMillis, ender, reason, span, day);
+    }
+
+    /** The same account for a document of this date. */
+    public Account on(int date) {
+        return date == day
+                ? this
+                : new Account(
+                        number,
+                        drawnMillis,
+                        drawer,
+                        key,
+                        state,
+                        endedMillis,
+                        ender,
+                        reason,
+                        span,
+                        date);
     }
 
     /** A part of this skipped range. */

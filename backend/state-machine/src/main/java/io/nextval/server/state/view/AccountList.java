@@ -1,6 +1,7 @@
 package io.nextval.server.state.view;
 
 import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 
 /** The accounts of a sequence as they were at one entry of its group's log. Any thread. */
 public interface AccountList {
@@ -24,4 +25,13 @@ public interface AccountList {
 
     /** The name of a user of restored accounts, whose id is below 0. */
     String restoredUser(long id);
+
+    /** How many accounts there are; a skipped range is one. */
+    long count();
+
+    /** The last number up to which all have ended; null if the first one is open. */
+    @Nullable Long settled();
+
+    /** The last number whose account was forgotten; null if none was. */
+    @Nullable Long forgotten();
 }

@@ -5,11 +5,9 @@ import io.nextval.server.state.access.Access;
 import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.sql.SequenceDefinition;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigInteger;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sequence as it stood when the state was read. Immutable.
@@ -45,6 +43,11 @@ public record SequenceInfo(
         SequenceUsage sequenceUsage) {
     public SequenceInfo {
         grants = List.copyOf(grants);
+    }
+
+    /** Null unless the numbers come from counters; the sequence's own position is then unused. */
+    public @Nullable CounterSummary counters() {
+        return sequenceUsage.counters();
     }
 
     public SequenceName fullName() {

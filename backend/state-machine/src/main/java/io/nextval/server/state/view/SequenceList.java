@@ -1,7 +1,6 @@
 package io.nextval.server.state.view;
 
 import io.nextval.server.state.SequenceName;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,8 +17,13 @@ public interface SequenceList {
     List<SequenceInfo> first(
             Predicate<SequenceName> test, Comparator<SequenceName> order, long most);
 
-    /** Of those whose names pass the test, all that keep accounts, in no order. */
+    /**
+     * Of those whose names pass the test, all that keep accounts and have no counters, in no order.
+     */
     List<SequenceAccounts> accounts(Predicate<SequenceName> test);
+
+    /** Of those whose names pass the test, all that have counters, in no order. */
+    List<CounterList> counters(Predicate<SequenceName> test);
 
     /**
      * Shows all of them to a reader.

@@ -3,7 +3,6 @@ package io.nextval.server.state.view;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Quota;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,9 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param keys includes expired keys until the sweep removes them
  * @param accounts a skipped range counts as one
  * @param forgotten the last number whose account was forgotten; null if there is none
+ * @param counters null unless the sequence has counters, whose accounts are counted together
  */
-public record SequenceUsage(long keys, long accounts, @Nullable Long forgotten, Quota quota) {
+public record SequenceUsage(
+        long keys,
+        long accounts,
+        @Nullable Long forgotten,
+        Quota quota,
+        @Nullable CounterSummary counters) {
     public static final SequenceUsage NONE = new SequenceUsage(0, 0, null, Quota.DEFAULTS);
+
+    /** That of a sequence without counters. */
+    public SequenceUsage(long keys, long accounts, @Nullable Long forgotten, Quota quota) {
+        this(keys, accounts, forgotten, quota, null);
+    }
 
     /**
      * The warning that a statement deleted keys or accounts of {@code what}; null if it deleted

@@ -6,16 +6,9 @@ import io.nextval.server.state.accounts.Accounts.Ending;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.snapshot.SnapshotFormatException;
 import io.nextval.server.state.view.Account;
+import io.nextval.sql.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +16,11 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Accounts beside a plain list of the same. */
 @Timeout(60)
@@ -52,7 +50,7 @@ class AccountsTest {
                 long step = (1 + random.nextInt(3)) * (downwards ? -1L : 1L);
                 int count = random.nextInt(10) == 0 ? random.nextInt(1, 900) : 1;
                 String key = count == 1 && random.nextBoolean() ? "order ä" + next : null;
-                accounts.drawn(next, count, step, key, book);
+                accounts.drawn(next, count, step, key, Days.NONE, book);
                 for (int n = 0; n < count; n++) {
                     model.add(Account.drawn(next, now, book.user(), key));
                     next += step;
@@ -246,7 +244,7 @@ class AccountsTest {
         for (int number = 1; number <= count; number++) {
             now += random.nextLong(60_000);
             book.at(now);
-            accounts.drawn(number, 1, 1, "order " + (number + random.nextInt(3)), book);
+            accounts.drawn(number, 1, 1, "order " + (number + random.nextInt(3)), Days.NONE, book);
             book.at(now + random.nextLong(5_000));
             accounts.end(number, null, book);
         }

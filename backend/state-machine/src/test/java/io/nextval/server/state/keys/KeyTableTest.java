@@ -3,15 +3,13 @@ package io.nextval.server.state.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.KeyId;
-
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 
 class KeyTableTest {
     private static final Comparator<KeyId> ORDER =
@@ -48,7 +46,7 @@ class KeyTableTest {
             } else if (action < 994) {
                 int segment = (int) (id.high() >>> 52);
                 long below = random.nextInt(60);
-                table.sweep(segment, (value, mark) -> mark < below);
+                table.sweep(segment, (high, low, value, mark) -> mark < below);
                 tree.values().removeIf(e -> e.id().high() >>> 52 == segment && e.mark() < below);
             } else if (action < 997) {
                 views.add(new Taken(table.view(), List.copyOf(tree.values())));

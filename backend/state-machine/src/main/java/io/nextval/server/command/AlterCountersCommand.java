@@ -1,0 +1,72 @@
+package io.nextval.server.command;
+
+import io.nextval.sql.Days;
+import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterSequenceQuota;
+import io.nextval.wire.Ticket;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+import java.util.List;
+
+/**
+ * Changes a setting that applies to all counters of a sequence.
+ *
+ * @param value a day of {@link Days}, a count, or for a quota also {@link
+ *     AlterSequenceQuota#DEFAULT}
+ */
+public record AlterCountersCommand(
+        Ticket ticket, String schema, String name, AlterCounters.Setting setting, long value)
+        implements Command.Ticketed, Command.OnSequence {
+    private static final List<AlterCounters.Setting> SETTINGS =
+            List.of(AlterCounters.Setting.values());
+
+    public AlterCountersCommand {
+        Texts.checkSequence(schema, name);
+        boolean possible =
+                switch (setting) {
+                    case CLOSE_BEFORE -> value != Days.NONE && Days.isValid(value);
+                    case NEW_COUNTERS_SKIP -> value >= 0;
+                    case QUOTA -> value >= AlterSequenceQuota.DEFAULT;
+                };
+        if (!possible) {
+            throw new CommandFormatException(value + " is not a value of " + setting);
+        }
+    }
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.ALTER_COUNTERS;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.STAMPS;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.SLOT_OWNER;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        CommandFields.writeTicket(out, ticket);
+        CommandFields.writeName(out, schema, name);
+        out.writeByte(SETTINGS.indexOf(setting));
+        out.writeSigned(value);
+    }
+
+    static AlterCountersCommand read(ByteReader in) {
+        return new AlterCountersCommand(
+                CommandFields.readTicket(in),
+                CommandFields.readSchema(in),
+                CommandFields.readSequence(in),
+                SETTINGS.get(in.readByteUpTo(SETTINGS.size() - 1, "setting")),
+                in.readSigned("value"));
+    }
+}

@@ -1,0 +1,59 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.CounterInfo;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of one series in one period. Only its accounts change.
+ *
+ * @param key see {@link CounterKeys}
+ * @param stamp that of {@link Counters} when the counter was stored; if it differs now, a reader
+ *     may share the accounts
+ * @param next another counter with the same key, whose series sorts after this one
+ */
+record Counter(
+        long key,
+        String series,
+        long lastValue,
+        boolean isCalled,
+        @Nullable Accounts accounts,
+        int stamp,
+        @Nullable Counter next)
+        implements CounterInfo {
+
+    @Override
+    public int periodStart() {
+        return CounterKeys.day(key);
+    }
+
+    Counter before(@Nullable Counter other) {
+        return new Counter(key, series, lastValue, isCalled, accounts, stamp, other);
+    }
+
+    long accountCount() {
+        return accounts == null ? 0 : accounts.count();
+    }
+
+    boolean hasAccountAround(long number) {
+        return accounts != null && accounts.spans(number);
+    }
+
+    /** Whether the counter has passed a number. */
+    boolean isBehind(long number, long increment) {
+        return number == lastValue ? isCalled : number < lastValue == increment > 0;
+    }
+
+    /** What the counter takes of the memory budget, without the content of its accounts. */
+    long heapBytes() {
+        return heapBytes(series, accounts != null);
+    }
+
+    static long heapBytes(String series, boolean hasAccounts) {
+        return HeapBytes.COUNTER
+                + HeapBytes.text(series)
+                + (hasAccounts ? HeapBytes.ACCOUNT_LIST : 0);
+    }
+}

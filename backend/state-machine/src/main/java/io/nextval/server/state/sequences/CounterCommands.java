@@ -1,0 +1,267 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.AlterCountersCommand;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.view.Account;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that concern many counters of a sequence at once. The applying thread only. */
+public final class CounterCommands {
+    private static final String REASON = "ADVANCE COUNTERS";
+
+    /** An upper bound for the account of a range that is skipped with that reason. */
+    private static final int RANGE_BYTES = 64;
+
+    private final SequenceTable table;
+
+    public CounterCommands(SequenceTable table) {
+        this.table = table;
+    }
+
+    public Answer alter(AlterCountersCommand command, Caller caller) {
+        long value = command.value();
+        return asOwner(
+                command,
+                caller,
+                sequence -> {
+                    Counters counters = Objects.requireNonNull(sequence.counters());
+                    switch (command.setting()) {
+                        case CLOSE_BEFORE -> {
+                            return close(sequence, counters, (int) value);
+                        }
+                        case NEW_COUNTERS_SKIP -> counters.setSkip(value);
+                        case QUOTA -> {
+                            if (!caller.unchecked()) {
+                                return Refusals.superusersOnly("set the quota of a sequence");
+                            }
+                            counters.setQuota(value);
+                        }
+                    }
+                    return Answers.DONE;
+                });
+    }
+
+    private Answer asOwner(
+            Command.OnSequence command, Caller caller, Function<Sequence, Answer> action) {
+        return table.change(
+                new SequenceName(command.schema(), command.name()),
+                sequence -> {
+                    if (!caller.owns(sequence.access())) {
+                        return AccessRefusals.mustOwn("sequence " + command.name());
+                    }
+                    return sequence.counters() == null
+                            ? CounterRefusals.noCounters(sequence)
+                            : action.apply(sequence);
+                });
+    }
+
+    private Answer close(Sequence sequence, Counters counters, int day) {
+        Numbering numbering = sequence.definition().numbering();
+        if (!numbering.needsDate()) {
+            return CounterRefusals.wrongState(
+                    CounterRefusals.shown(sequence) + " has no dates to close",
+                    "Only a sequence with PER or a date in its FORMAT has them.");
+        } else if (day < counters.closedBefore()) {
+            return CounterRefusals.wrongState(
+                    CounterRefusals.shown(sequence)
+                            + " is already closed before "
+                            + Days.text(counters.closedBefore()),
+                    "CLOSE BEFORE cannot move back, because the counters of closed periods may be gone.");
+        }
+        counters.setClosedBefore(day);
+        List<Counter> closed = new ArrayList<>();
+        for (Counter counter : counters.all()) {
+            if (!counters.isClosed(counter.periodStart(), numbering)) {
+                break;
+            }
+            closed.add(counter);
+        }
+        long before = counters.heapBytes();
+        closed.forEach(counter -> table.counterAccess().freeIfDone(counters, counter));
+        table.memory().countCounters(counters.heapBytes() - before);
+        return Answers.DONE;
+    }
+
+    /** Answers how many counters were created or moved. */
+    public Answer advance(AdvanceCountersCommand command, Caller caller) {
+        return asOwner(
+                command,
+                caller,
+                sequence -> {
+                    Answer refusal = refusal(sequence, command.positions(), caller);
+                    if (refusal != null) {
+                        return refusal;
+                    }
+                    int moved = 0;
+                    for (AdvanceCounters.Position position : command.positions()) {
+                        CounterChoice choice = AdvanceCountersCommand.choice(position);
+                        Counter stored = Selection.of(sequence, choice).counter();
+                        if (stored == null
+                                || isAhead(position, stored, sequence.definition().increment())) {
+                            Answer unused =
+                                    table.counterAccess()
+                                            .run(
+                                                    sequence,
+                                                    choice,
+                                                    CounterAccess.Use.RECOVER,
+                                                    counter -> move(counter, position));
+                            moved++;
+                        }
+                    }
+                    return new Answer.Created(moved);
+                });
+    }
+
+    /** Checks every position and the room for all, so that no move can fail. */
+    private @Nullable Answer refusal(
+            Sequence sequence, List<AdvanceCounters.Position> positions, Caller caller) {
+        SequenceDefinition definition = sequence.definition();
+        Set<Selection> created = new HashSet<>();
+        long bytes = 0;
+        for (AdvanceCounters.Position position : positions) {
+            CounterChoice choice = AdvanceCountersCommand.choice(position);
+            if (choice.day() == Days.NONE && definition.numbering().needsDate()) {
+                return CounterRefusals.invalid(
+                        "each counter of " + CounterRefusals.shown(sequence) + " requires a date",
+                        "Give any date of the counter's period, as in '2026-04-01'.");
+            }
+            Answer refusal = CounterRefusals.of(sequence, choice);
+            if (refusal != null) {
+                return refusal;
+            }
+            Selection selection = Selection.of(sequence, choice);
+            Counter stored = selection.counter();
+            if (position.value() < definition.minValue()
+                    || position.value() > definition.maxValue()) {
+                return CounterRefusals.naming(
+                        selection,
+                        SequenceRefusals.outOfBounds(
+                                REASON, sequence.name().name(), position.value(), definition));
+            } else if (selection.isPeriodClosed()
+                    && (stored == null || isAhead(position, stored, definition.increment()))) {
+                return CounterRefusals.closed(selection);
+            } else if (stored != null) {
+                bytes +=
+                        stored.accounts() != null
+                                        && isAhead(position, stored, definition.increment())
+                                ? RANGE_BYTES
+                                : 0;
+            } else if (created.add(
+                    new Selection(sequence, selection.series(), Days.NONE, selection.key()))) {
+                bytes += Counter.heapBytes(selection.series(), false);
+            }
+        }
+        // A superuser loads backups, which must load whole.
+        return table.counterAccess().noRoom(sequence, created.size(), bytes, !caller.unchecked());
+    }
+
+    /** Whether the counter would issue a number that the position has passed. */
+    private static boolean isAhead(
+            AdvanceCounters.Position position, Counter stored, long increment) {
+        BigInteger step = BigInteger.valueOf(increment);
+        BigInteger then =
+                BigInteger.valueOf(position.value())
+                        .add(position.called() ? step : BigInteger.ZERO);
+        BigInteger now =
+                BigInteger.valueOf(stored.lastValue())
+                        .add(stored.isCalled() ? step : BigInteger.ZERO);
+        return then.compareTo(now) == Long.signum(increment);
+    }
+
+    /** Before a counter's first account, a move only chooses its start, as setval does. */
+    private Answer move(Sequence counter, AdvanceCounters.Position position) {
+        Accounts accounts = counter.accounts();
+        Account range =
+                accounts == null || accounts.last() == null
+                        ? null
+                        : Skips.range(table, counter, position.value(), position.called(), REASON);
+        if (accounts != null && range != null) {
+            accounts.put(range, table.accountBook());
+        }
+        return counter.set(position.value(), position.called());
+    }
+
+    /** Why ALTER SEQUENCE may not give the sequence this definition; null if it may. */
+    static @Nullable Answer refusalToAlter(
+            Sequence sequence, SequenceDefinition to, boolean restart) {
+        Counters counters = sequence.counters();
+        String shown = CounterRefusals.shown(sequence);
+        if (!sequence.definition().numbering().numbersLike(to.numbering()) && sequence.isUsed()) {
+            return CounterRefusals.wrongState(
+                    "SERIES, PER and FORMAT of " + shown + " cannot change after its first use",
+                    "Create another sequence, and set its position with setval or ADVANCE COUNTERS.");
+        } else if (restart && to.numbering().hasCounters()) {
+            return CounterRefusals.wrongState(
+                    shown + " has counters, and cannot RESTART",
+                    "A new period starts a new counter by itself. To move one counter, call setval with series and on_date.");
+        } else if (counters == null || counters.count() == 0) {
+            return null;
+        }
+        SequenceDefinition now = sequence.definition();
+        if (to.increment() < 0 != now.increment() < 0) {
+            return CounterRefusals.wrongState(
+                    shown + " has counters, so its INCREMENT cannot change sign", "");
+        } else if (to.minValue() > now.minValue() || to.maxValue() < now.maxValue()) {
+            for (Counter counter : counters.all()) {
+                if (counter.lastValue() < to.minValue() || counter.lastValue() > to.maxValue()) {
+                    String which =
+                            new Selection(sequence, counter.series(), Days.NONE, counter.key())
+                                    .shown();
+                    return CounterRefusals.invalid(
+                            which
+                                    + " is at "
+                                    + counter.lastValue()
+                                    + ", outside MINVALUE ("
+                                    + to.minValue()
+                                    + ") and MAXVALUE ("
+                                    + to.maxValue()
+                                    + ")",
+                            "");
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Deletes the accounts of all counters, and frees those of closed periods. */
+    static void dropAccounts(SequenceTable table, Sequence sequence, Counters counters) {
+        List<Counter> all = new ArrayList<>();
+        counters.all().forEach(all::add);
+        long before = counters.heapBytes();
+        for (Counter counter : all) {
+            counters.countAccounts(counter.accounts(), -1);
+            table.close(counter.accounts());
+            if (counters.isClosed(counter.periodStart(), sequence.definition().numbering())) {
+                counters.remove(counter);
+            } else if (counter.accounts() != null) {
+                counters.put(
+                        counter.key(),
+                        counter.series(),
+                        counter.lastValue(),
+                        counter.isCalled(),
+                        null);
+            }
+        }
+        table.memory().countCounters(counters.heapBytes() - before);
+    }
+}

@@ -1,0 +1,59 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.sql.Days;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one counter of a sequence, and changes nothing. The applying thread only. */
+public final class CounterReads {
+    private final SequenceTable table;
+
+    public CounterReads(SequenceTable table) {
+        this.table = table;
+    }
+
+    /** What a draw of a text from the sequence with this id would answer now, limits aside. */
+    public Answer peek(long id, CounterChoice choice) {
+        Sequence sequence = Objects.requireNonNull(table.look(id));
+        Answer refusal = CounterRefusals.of(sequence, choice);
+        if (refusal != null) {
+            return refusal;
+        } else if (sequence.counters() == null) {
+            return Codes.of(sequence.previewNext(), sequence, "", Days.NONE);
+        }
+        Selection selection = Selection.of(sequence, choice);
+        if (selection.day() < selection.counters().closedBefore()) {
+            return CounterRefusals.closed(selection);
+        }
+        Counter stored = selection.counter();
+        Sequence counter = selection.asSequence(stored);
+        long skip = selection.counters().skip();
+        if (stored == null && skip > 0) {
+            counter.set(CounterAccess.endOfMargin(sequence.definition(), skip), true);
+        }
+        return Codes.of(counter.previewNext(), sequence, selection.series(), selection.day());
+    }
+
+    /** Why a choice selects no counter of the sequence with this id; null if it selects one. */
+    public @Nullable Answer refusal(long id, CounterChoice choice) {
+        return CounterRefusals.of(Objects.requireNonNull(table.look(id)), choice);
+    }
+
+    /**
+     * The accounts of a choice that was not refused, to be read at once; null if there are none.
+     */
+    public @Nullable Accounts accounts(long id, CounterChoice choice) {
+        return accounts(Objects.requireNonNull(table.look(id)), choice);
+    }
+
+    static @Nullable Accounts accounts(Sequence sequence, CounterChoice choice) {
+        if (sequence.counters() == null) {
+            return sequence.accounts();
+        }
+        Counter counter = Selection.of(sequence, choice).counter();
+        return counter == null ? null : counter.accounts();
+    }
+}

@@ -1,0 +1,97 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Refusals;
+import io.nextval.sql.CodeFormat;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SqlState;
+import org.jspecify.annotations.Nullable;
+
+/** The refusals of commands on counters. Their texts are part of the replicated state. */
+final class CounterRefusals {
+    private CounterRefusals() {}
+
+    /**
+     * Why a choice selects no counter of the sequence; null if it selects one, or none is needed.
+     */
+    static @Nullable Answer of(Sequence sequence, CounterChoice choice) {
+        Answer refusal = ofSeries(sequence, choice);
+        Numbering numbering = sequence.definition().numbering();
+        if (refusal != null || choice.hasOwnDate() || !numbering.needsDate()) {
+            return refusal;
+        } else if (numbering.zone().isEmpty()) {
+            return invalid(
+                    shown(sequence) + " requires on_date, because it has no TIME ZONE",
+                    "Pass the document's date, as in on_date => '2026-03-31', or let the cluster take today's: ALTER SEQUENCE "
+                            + sequence.name().display()
+                            + " TIME ZONE 'UTC'.");
+        }
+        return numbering.zone().equals(choice.zone())
+                ? null
+                : new Answer.NeedsDate(numbering.zone());
+    }
+
+    static @Nullable Answer ofSeries(Sequence sequence, CounterChoice choice) {
+        if (sequence.definition().numbering().series() != choice.series().isEmpty()) {
+            return null;
+        }
+        return choice.series().isEmpty()
+                ? invalid(
+                        shown(sequence) + " requires a series, because it is defined WITH SERIES",
+                        "Pass one, as in series => 'acme'.")
+                : invalid(
+                        shown(sequence) + " takes no series, because it is not defined WITH SERIES",
+                        "Omit the series, or create the sequence WITH SERIES.");
+    }
+
+    static Answer closed(Selection counter) {
+        return wrongState(
+                shown(counter.whole())
+                        + " is closed before "
+                        + Days.text(counter.counters().closedBefore())
+                        + ", and refuses the date "
+                        + Days.text(counter.day()),
+                "Use a date that is still open. A closed date cannot be reopened.");
+    }
+
+    static Answer unformatted(Sequence sequence, long number, CodeFormat.Violation e) {
+        return invalid(
+                "number "
+                        + number
+                        + " of "
+                        + shown(sequence)
+                        + " cannot be formatted: "
+                        + e.getMessage(),
+                "");
+    }
+
+    static Answer noCounters(Sequence sequence) {
+        return wrongState(
+                shown(sequence) + " has no counters",
+                "Only a sequence with SERIES, PER or a date in its FORMAT has them.");
+    }
+
+    /** Adds the counter to a refusal that names only its sequence. */
+    static Answer naming(Selection counter, Answer.Rejected refusal) {
+        String detail = "This is about " + counter.shown() + '.';
+        return new Answer.Rejected(
+                refusal.sqlState(),
+                refusal.message(),
+                refusal.detail().isEmpty() ? detail : refusal.detail() + ' ' + detail,
+                refusal.hint());
+    }
+
+    static Answer invalid(String message, String hint) {
+        return Refusals.rejected(SqlState.INVALID_PARAMETER_VALUE, message, "", hint);
+    }
+
+    static Answer wrongState(String message, String hint) {
+        return Refusals.rejected(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, message, "", hint);
+    }
+
+    static String shown(Sequence sequence) {
+        return "sequence \"" + sequence.name().name() + '"';
+    }
+}

@@ -1,0 +1,63 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.CounterKeys;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The counter that a command works on.
+ *
+ * @param whole the sequence that has the counter
+ * @param series empty if the sequence has none
+ * @param day the date of the document; {@link Days#NONE} if the sequence needs none
+ * @param key see {@link CounterKeys}
+ */
+record Selection(Sequence whole, String series, int day, long key) {
+    /** Selects by a choice that {@link CounterRefusals#of} accepts. */
+    static Selection of(Sequence whole, CounterChoice choice) {
+        Numbering numbering = whole.definition().numbering();
+        int day = numbering.needsDate() ? choice.day() : Days.NONE;
+        long key = CounterKeys.key(choice.series(), numbering.periodStart(day));
+        return new Selection(whole, choice.series(), day, key);
+    }
+
+    Counters counters() {
+        return Objects.requireNonNull(whole.counters());
+    }
+
+    /** The stored counter; null if it is new, or was freed. */
+    @Nullable Counter counter() {
+        return counters().find(key, series);
+    }
+
+    int periodStart() {
+        return CounterKeys.day(key);
+    }
+
+    boolean isPeriodClosed() {
+        return counters().isClosed(periodStart(), whole.definition().numbering());
+    }
+
+    /**
+     * The counter as a sequence, for the length of one command.
+     *
+     * @param stored its position; null for a new counter
+     */
+    Sequence asSequence(@Nullable Counter stored) {
+        return stored == null
+                ? whole.counter(this, whole.definition().start(), false)
+                : whole.counter(this, stored.lastValue(), stored.isCalled());
+    }
+
+    /** The counter as messages name it. */
+    String shown() {
+        String period =
+                periodStart() == Days.NONE
+                        ? ""
+                        : " for the period from " + Days.text(periodStart());
+        return "the counter" + (series.isEmpty() ? "" : " of series \"" + series + '"') + period;
+    }
+}

@@ -1,0 +1,15 @@
+package io.nextval.server.state.view;
+
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/** The counters of a sequence as they were at one entry of its group's log. Any thread. */
+public interface CounterList {
+    SequenceInfo sequence();
+
+    /** The counters from a key on: by period, and within a period in no useful order. */
+    Iterator<? extends CounterInfo> from(long key);
+
+    /** The counter of a series and a period; null if there is none. */
+    @Nullable CounterInfo find(String series, int periodStart);
+}

@@ -1,0 +1,10 @@
+package io.nextval.server.state.view;
+
+/**
+ * What the counters of a sequence have in common.
+ *
+ * @param closedBefore the first date that is still open, see {@link Days}
+ * @param newCountersSkip how many values a new counter skips
+ * @param quota how many counters there may be, or {@link Quota#DEFAULT}
+ */
+public record CounterSummary(long count, int closedBefore, long newCountersSkip, long quota) {}

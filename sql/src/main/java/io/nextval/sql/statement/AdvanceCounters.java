@@ -1,0 +1,22 @@
+package io.nextval.sql.statement;
+
+import io.nextval.sql.QualifiedName;
+import java.util.List;
+
+/** {@code ALTER SEQUENCE name ADVANCE COUNTERS (series, date, value [, is_called]), …}. */
+public record AdvanceCounters(QualifiedName name, List<Position> positions) implements Statement {
+    /** Counters in one statement. */
+    public static final int POSITIONS_MAX = 1_000;
+
+    /**
+     * Where a counter continues, as {@code setval} would say it.
+     *
+     * @param series empty for NULL
+     * @param day any day of the period, see {@link Days}
+     */
+    public record Position(String series, int day, long value, boolean called) {}
+
+    public AdvanceCounters {
+        positions = List.copyOf(positions);
+    }
+}
