@@ -1,23 +1,14 @@
 package io.nextval.sql;
 
 import io.nextval.sql.statement.AdvanceCounters;
-import io.nextval.sql.statement.AlterCounters;
-import io.nextval.sql.statement.AlterSequenceQuota;
+import io.nextval.sql.statement.CounterCall;
+import io.nextval.sql.statement.NamedArgument;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /** Writes the statements about counters as canonical SQL. Stateless. */
 final class CounterText {
     private CounterText() {}
-
-    static String of(AlterCounters alter) {
-        return "ALTER SEQUENCE "
-                + alter.name().toSql()
-                + switch (alter.setting()) {
-                    case CLOSE_BEFORE -> " CLOSE BEFORE " + date((int) alter.value());
-                    case NEW_COUNTERS_SKIP -> " NEW COUNTERS SKIP " + alter.value();
-                    case QUOTA -> " QUOTA COUNTERS " + AlterSequenceQuota.text(alter.value());
-                };
-    }
 
     static String of(AdvanceCounters advance) {
         return advance.positions().stream()
@@ -27,6 +18,21 @@ final class CounterText {
                                 ", ",
                                 "ALTER SEQUENCE " + advance.name().toSql() + " ADVANCE COUNTERS ",
                                 ""));
+    }
+
+    static String of(CounterCall call) {
+        StringJoiner arguments = new StringJoiner(", ", call.function().word() + '(', ")");
+        arguments.add(ExpressionText.sequence(call.sequence()));
+        call.values().forEach(value -> arguments.add(ExpressionText.of(value)));
+        call.named().forEach(argument -> arguments.add(of(argument)));
+        boolean plain = call.label().equals(call.function().word());
+        return "SELECT "
+                + arguments
+                + (plain ? "" : " AS " + Identifier.quoteIfNeeded(call.label()));
+    }
+
+    static String of(NamedArgument argument) {
+        return argument.name().word() + " => " + ExpressionText.of(argument.value());
     }
 
     private static String position(AdvanceCounters.Position position) {

@@ -3,7 +3,6 @@ package io.nextval.sql;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
-
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.StringJoiner;
@@ -46,6 +45,7 @@ public final class ExpressionText {
         if (call.reason() != null) {
             arguments.add(of(call.reason()));
         }
+        call.named().forEach(argument -> arguments.add(CounterText.of(argument)));
         boolean plain = call.label().equals(call.function().word());
         return arguments + (plain ? "" : " AS " + Identifier.quoteIfNeeded(call.label()));
     }
@@ -79,7 +79,7 @@ public final class ExpressionText {
         return "'" + text.replace("'", "''") + "'";
     }
 
-    private static String sequence(SequenceReference sequence) {
+    static String sequence(SequenceReference sequence) {
         return sequence instanceof SequenceReference.Named named
                 ? string(named.name().toSql())
                 : "?";

@@ -11,6 +11,7 @@ import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.AlterUser;
 import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.CreateUser;
@@ -92,7 +93,7 @@ public final class StatementText {
                             ? ""
                             : " ACCOUNTS " + AlterSequenceQuota.text(quota.accounts()));
         } else if (statement instanceof AlterCounters alter) {
-            return CounterText.of(alter);
+            return "ALTER SEQUENCE " + alter.name().toSql() + ' ' + alter.clause();
         } else if (statement instanceof AdvanceCounters advance) {
             return CounterText.of(advance);
         } else if (statement instanceof ShowKeys show) {
@@ -133,6 +134,8 @@ public final class StatementText {
             return SessionText.of(set);
         } else if (statement instanceof Session session) {
             return SessionText.of(session);
+        } else if (statement instanceof CounterCall call) {
+            return CounterText.of(call);
         } else if (statement instanceof AccountCall call) {
             return "SELECT " + ExpressionText.of(call);
         }

@@ -4,16 +4,15 @@ import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
 import io.nextval.wire.program.NameArgument;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One SQL text with its parameters; its program is asked for at first use and then kept. A text
@@ -330,6 +329,15 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         }
         values[index - 1] = value;
         given[index - 1] = true;
+    }
+
+    @Override
+    boolean isDate(int index) throws SQLException {
+        checkOpen();
+        return index >= 1
+                && index <= parameterCount()
+                && !unknown
+                && getParameterMetaData().getParameterType(index) == Types.DATE;
     }
 
     /**

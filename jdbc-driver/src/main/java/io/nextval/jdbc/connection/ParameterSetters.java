@@ -3,9 +3,6 @@ package io.nextval.jdbc.connection;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Parameters;
 import io.nextval.jdbc.values.TextStreams;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -23,8 +20,10 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Calendar;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The setters of a prepared statement. Those that are served lead to {@link #set}; those for types
@@ -37,6 +36,18 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
 
     /** A value as {@link Parameters} gives it. */
     abstract void set(int index, @Nullable Object value) throws SQLException;
+
+    /** Whether the server takes the parameter as a date, which has no time zone. */
+    abstract boolean isDate(int index) throws SQLException;
+
+    /** Sets a date as its text if the parameter is one; any other parameter needs its midnight. */
+    private boolean setIfDate(int index, @Nullable Object value) throws SQLException {
+        boolean date = (value instanceof LocalDate || value instanceof Date) && isDate(index);
+        if (date) {
+            set(index, String.valueOf(value));
+        }
+        return date;
+    }
 
     @Override
     public void setLong(int index, long value) throws SQLException {
@@ -116,7 +127,9 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     public void setDate(int index, @Nullable Date value, @Nullable Calendar calendar)
             throws SQLException {
         ZoneId zone = calendar == null ? zone() : calendar.getTimeZone().toZoneId();
-        set(index, value == null ? null : Parameters.of(value, zone));
+        if (!setIfDate(index, value)) {
+            set(index, value == null ? null : Parameters.of(value, zone));
+        }
     }
 
     @Override
@@ -160,13 +173,17 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
 
     @Override
     public void setObject(int index, @Nullable Object value) throws SQLException {
-        set(index, value == null ? null : Parameters.of(value, zone()));
+        if (!setIfDate(index, value)) {
+            set(index, value == null ? null : Parameters.of(value, zone()));
+        }
     }
 
     /** The value as one of a type of {@link java.sql.Types}. */
     @Override
     public void setObject(int index, @Nullable Object value, int type) throws SQLException {
-        set(index, value == null ? null : Parameters.of(value, type, -1, zone()));
+        if (!setIfDate(index, value)) {
+            set(index, value == null ? null : Parameters.of(value, type, -1, zone()));
+        }
     }
 
     /** The scale counts for numeric types, which round half up. */
@@ -174,7 +191,9 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     public void setObject(int index, @Nullable Object value, int type, int scale)
             throws SQLException {
         long unused = notNegative(scale, "scale or length");
-        set(index, value == null ? null : Parameters.of(value, type, scale, zone()));
+        if (!setIfDate(index, value)) {
+            set(index, value == null ? null : Parameters.of(value, type, scale, zone()));
+        }
     }
 
     @Override

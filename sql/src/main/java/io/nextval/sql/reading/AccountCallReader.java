@@ -1,7 +1,6 @@
 package io.nextval.sql.reading;
 
 import io.nextval.sql.Errors;
-import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlLimits;
 import io.nextval.sql.SqlState;
@@ -9,18 +8,11 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AccountCall.Function;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.text.SourceText;
-
-import org.apache.calcite.sql.SqlCall;
-import org.apache.calcite.sql.SqlFunction;
-import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlSelect;
-import org.apache.calcite.sql.util.SqlBasicVisitor;
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the SELECT of nothing but a function of accounts in a tree. */
 final class AccountCallReader {
@@ -40,40 +32,27 @@ final class AccountCallReader {
      * @throws SqlException 42883 for wrong arguments, 0AX00 if there is anything beside it
      */
     @Nullable AccountCall read(SqlNode tree) throws SqlException {
-        SqlCall found = Finder.find(tree);
-        Function function = found == null ? null : function(found);
+        SoleCall found = SoleCall.find(tree, names, (name, call) -> Function.of(name) != null);
+        Function function = found == null ? null : Function.of(found.function());
         if (found == null || function == null) {
             return null;
         }
-        SqlNode item = onlyItem(tree);
-        String label = null;
-        if (item != null && item.getKind() == SqlKind.AS) {
-            label = names.simple((SqlIdentifier) ((SqlCall) item).operand(1));
-            item = ((SqlCall) item).operand(0);
-        }
-        int position = Positions.of(found, source);
-        if (item != found) {
+        int position = Positions.of(found.call(), source);
+        if (!found.isSole()) {
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     function.word() + " must be the only expression in the statement",
                     function.hint(),
                     position);
         }
-        return call(function, label == null ? function.word() : label, found, position);
-    }
-
-    private static @Nullable SqlNode onlyItem(SqlNode tree) {
-        return tree instanceof SqlSelect select
-                        && select.getFrom() == null
-                        && select.getWhere() == null
-                        && select.getSelectList().size() == 1
-                ? select.getSelectList().get(0)
-                : null;
+        return call(function, found.label(), found.call(), position);
     }
 
     private AccountCall call(Function function, String label, SqlCall call, int position)
             throws SqlException {
-        List<SqlNode> operands = call.getOperandList();
+        ArgumentReader arguments = new ArgumentReader(source, names, expressions);
+        arguments.read(call, function.word(), false);
+        List<SqlNode> operands = arguments.positional();
         boolean hasReason =
                 function == Function.VOID || (function == Function.ADVANCE && operands.size() == 3);
         int given = operands.size() - 1 - (hasReason ? 1 : 0);
@@ -107,6 +86,7 @@ final class AccountCallReader {
                 expressions.sequence(operands.get(0), function.rule(), function.hint()),
                 numbers,
                 hasReason ? reason(function, operands.get(operands.size() - 1)) : null,
+                arguments.named(),
                 source.parameterCount());
     }
 
@@ -126,33 +106,5 @@ final class AccountCallReader {
     private static SqlException wrong(Function function, int position) {
         return Errors.error(
                 SqlState.UNDEFINED_FUNCTION, function.rule(), function.hint(), position);
-    }
-
-    private static @Nullable Function function(SqlCall call) {
-        if (!(call.getOperator() instanceof SqlFunction function)
-                || function.getSqlIdentifier() == null
-                || !function.getSqlIdentifier().isSimple()) {
-            return null;
-        }
-        return Function.of(Identifier.fold(function.getName()));
-    }
-
-    /** Finds the first such call, wherever it is. */
-    private static final class Finder extends SqlBasicVisitor<@Nullable Void> {
-        private @Nullable SqlCall found;
-
-        static @Nullable SqlCall find(SqlNode tree) {
-            Finder finder = new Finder();
-            tree.accept(finder);
-            return finder.found;
-        }
-
-        @Override
-        public @Nullable Void visit(SqlCall call) {
-            if (found == null && function(call) != null) {
-                found = call;
-            }
-            return found == null ? super.visit(call) : null;
-        }
     }
 }

@@ -23,7 +23,6 @@ import io.nextval.sql.statement.SessionAction;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
 import io.nextval.sql.text.Token;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -141,6 +140,10 @@ final class DefinitionReader {
             tokens.expectEnd();
             return new AddAccounts(name, packed);
         }
+        Statement counters = new CountersReader(tokens).read(name, ifExists);
+        if (counters != null) {
+            return counters;
+        }
         if (tokens.accept("QUOTA")) {
             if (ifExists) {
                 throw Errors.notSupported("IF EXISTS with QUOTA", position);
@@ -157,7 +160,7 @@ final class DefinitionReader {
         do {
             int position = tokens.position();
             String what = tokens.expect("KEYS", "ACCOUNTS");
-            if (limits.put(what, limit()) != null) {
+            if (limits.put(what, limit(tokens)) != null) {
                 throw Errors.error(
                         SqlState.SYNTAX_ERROR, "conflicting or redundant options", "", position);
             }
@@ -165,7 +168,8 @@ final class DefinitionReader {
         return new AlterSequenceQuota(name, limits.get("KEYS"), limits.get("ACCOUNTS"));
     }
 
-    private long limit() throws SqlException {
+    /** Reads the limit of a quota. */
+    static long limit(Tokens tokens) throws SqlException {
         if (tokens.accept("DEFAULT")) {
             return AlterSequenceQuota.DEFAULT;
         } else if (tokens.accept("UNLIMITED")) {

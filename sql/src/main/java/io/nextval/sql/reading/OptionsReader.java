@@ -10,13 +10,11 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the options of CREATE and ALTER SEQUENCE, in any order, each at most once, in PostgreSQL's
@@ -42,7 +40,10 @@ final class OptionsReader {
         "OWNED",
         "KEEP",
         "WITH",
-        "WITHOUT"
+        "WITHOUT",
+        "PER",
+        "TIME",
+        "FORMAT"
     };
     private static final String ACCOUNTS = "ACCOUNTS";
     private static final String[] NO_WORDS = {"CACHE", "CYCLE", "MAXVALUE", "MINVALUE", "ORDER"};
@@ -74,6 +75,7 @@ final class OptionsReader {
 
     private final Tokens tokens;
     private final boolean alter;
+    private final NumberingReader numbering;
     private final Set<Option> said = EnumSet.noneOf(Option.class);
     private @Nullable DataType dataType;
     private @Nullable Long start;
@@ -90,6 +92,7 @@ final class OptionsReader {
     OptionsReader(Tokens tokens, boolean alter) {
         this.tokens = tokens;
         this.alter = alter;
+        this.numbering = new NumberingReader(tokens);
     }
 
     /**
@@ -104,7 +107,9 @@ final class OptionsReader {
             throw tokens.unexpected(EXPECTED);
         }
         while (!tokens.atEnd()) {
-            option();
+            if (!numbering.accept()) {
+                option();
+            }
         }
         return new SequenceOptions(
                 dataType,
@@ -116,7 +121,8 @@ final class OptionsReader {
                 cache,
                 ordered,
                 keepKeysSeconds,
-                accounts);
+                accounts,
+                numbering.options());
     }
 
     /** Returns the RESTART that was read, or null. */
@@ -197,7 +203,7 @@ final class OptionsReader {
         boolean with = tokens.accept("WITH");
         if (with || tokens.accept("WITHOUT")) {
             once(Option.ACCOUNTS, position);
-            tokens.expect(ACCOUNTS);
+            tokens.expect(ACCOUNTS, "SERIES");
             accounts = with;
             return;
         }
@@ -240,12 +246,16 @@ final class OptionsReader {
 
     private void once(Option option, int position) throws SqlException {
         if (!said.add(option)) {
-            throw Errors.error(
-                    SqlState.SYNTAX_ERROR,
-                    "conflicting or redundant options",
-                    "specify each option once",
-                    position);
+            throw repeated(position);
         }
+    }
+
+    static SqlException repeated(int position) {
+        return Errors.error(
+                SqlState.SYNTAX_ERROR,
+                "conflicting or redundant options",
+                "specify each option once",
+                position);
     }
 
     /** A number after its filler word or MariaDB's equals sign, both optional. */
@@ -297,7 +307,7 @@ final class OptionsReader {
     }
 
     private AlterSequence.Restart restartValue() throws SqlException {
-        boolean plain = tokens.isNext("WITH", ACCOUNTS);
+        boolean plain = tokens.isNext("WITH", ACCOUNTS) || tokens.isNext("WITH", "SERIES");
         if (!plain && (tokens.accept("WITH") || tokens.acceptSymbol('='))) {
             return new AlterSequence.Restart(tokens.bigint());
         }

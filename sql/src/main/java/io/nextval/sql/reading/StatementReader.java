@@ -5,6 +5,7 @@ import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Query;
@@ -15,17 +16,15 @@ import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.SourceText;
 import io.nextval.sql.text.Token;
-
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOrderBy;
 import org.apache.calcite.sql.SqlSelect;
 import org.jspecify.annotations.Nullable;
-
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /**
  * Reads one statement. Its first word decides: commands are read here word by word, queries by the
@@ -165,7 +164,7 @@ public final class StatementReader {
         } else if (OTHER_STATEMENTS.contains(word)) {
             return Errors.notSupported(word.toUpperCase(Locale.ROOT), position);
         }
-        if (SequenceCalls.FUNCTIONS.contains(word)) {
+        if (SequenceCalls.FUNCTIONS.contains(word) || CounterCall.Function.of(word) != null) {
             return Errors.syntaxAt(first.text(), "write SELECT " + word + "(…)", position);
         }
         String meant = first.isName() ? Expected.closest(word, STATEMENTS) : null;
@@ -241,6 +240,10 @@ public final class StatementReader {
         AccountCall account = new AccountCallReader(source, names).read(tree);
         if (account != null) {
             return account;
+        }
+        CounterCall counter = new CounterCallReader(source, names).read(tree);
+        if (counter != null) {
+            return counter;
         }
         boolean sequences = SequenceCalls.isIn(tree);
         try {

@@ -1,9 +1,8 @@
 package io.nextval.sql.statement;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code SELECT settle('s', 17)} and its like: what a sequence's accounts are told or asked.
@@ -11,6 +10,7 @@ import java.util.Locale;
  * @param label of its column
  * @param numbers {@link Expression.Literal} or {@link Expression.Parameter}, bigint
  * @param reason text; of {@link Function#VOID}, and perhaps of {@link Function#ADVANCE}, else null
+ * @param named the series and the date of a counter, in the order of the text
  */
 public record AccountCall(
         Function function,
@@ -18,6 +18,7 @@ public record AccountCall(
         SequenceReference sequence,
         List<Expression> numbers,
         @Nullable Expression reason,
+        List<NamedArgument> named,
         int parameterCount)
         implements Statement {
 
@@ -76,5 +77,6 @@ public record AccountCall(
 
     public AccountCall {
         numbers = List.copyOf(numbers);
+        named = List.copyOf(named);
     }
 }

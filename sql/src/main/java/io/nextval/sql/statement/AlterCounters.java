@@ -1,5 +1,6 @@
 package io.nextval.sql.statement;
 
+import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 
 /**
@@ -14,5 +15,14 @@ public record AlterCounters(QualifiedName name, Setting setting, long value) imp
         CLOSE_BEFORE,
         NEW_COUNTERS_SKIP,
         QUOTA
+    }
+
+    /** What follows the name of the sequence. */
+    public String clause() {
+        return switch (setting) {
+            case CLOSE_BEFORE -> "CLOSE BEFORE '" + Days.text((int) value) + "'";
+            case NEW_COUNTERS_SKIP -> "NEW COUNTERS SKIP " + value;
+            case QUOTA -> "QUOTA COUNTERS " + AlterSequenceQuota.text(value);
+        };
     }
 }

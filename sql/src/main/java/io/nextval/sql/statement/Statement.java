@@ -19,6 +19,7 @@ public sealed interface Statement
                 AlterSequenceOwner,
                 AlterUser,
                 CommentOnSequence,
+                CounterCall,
                 CreateSchema,
                 CreateSequence,
                 CreateUser,

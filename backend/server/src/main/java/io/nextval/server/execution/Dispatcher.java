@@ -41,16 +41,14 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Register;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.SetValue;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends each request where it is answered: numbers straight to the proposer of their group, from
@@ -293,14 +291,14 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         }
         Proposal proposal =
                 new WireProposal(command, messages, replica, postCommitActions, replies, requestId);
-        Feature feature = command.feature();
+        Feature feature = proposal.command().feature();
         if (feature == Feature.BASE || !replica.leading()) {
             replica.propose(proposal);
             return;
         }
         // Nodes of older versions could not read it in their log.
         var unused =
-                replica.allSupport(command)
+                replica.allSupport(proposal.command())
                         .thenAccept(
                                 all -> {
                                     if (all) {

@@ -1,6 +1,7 @@
 package io.nextval.server.execution;
 
 import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
@@ -10,11 +11,11 @@ import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.GrantOnSequenceCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.SequenceInfo;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,8 @@ final class MemoryGate {
             return grows(as.command(), state);
         } else if (command instanceof ForDatabaseCommand asked) {
             return grows(asked.command(), state);
+        } else if (command instanceof OnCounterCommand counter) {
+            return counter.command() instanceof NextByNameCommand;
         } else if (command instanceof NextCommand next) {
             return keepsAccounts(state.sequenceInfo(next.sequenceId()));
         } else if (command instanceof NextByNameCommand next) {
@@ -47,7 +50,9 @@ final class MemoryGate {
         } else if (command instanceof BeginTaskCommand begin) {
             return begin.task() instanceof Task.CreateSequences;
         }
-        return command instanceof AddKeysCommand || command instanceof RestoreAccountsCommand;
+        return command instanceof AddKeysCommand
+                || command instanceof AdvanceCountersCommand
+                || command instanceof RestoreAccountsCommand;
     }
 
     private static boolean keepsAccounts(@Nullable SequenceInfo sequence) {

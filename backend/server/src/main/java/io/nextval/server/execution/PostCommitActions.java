@@ -8,15 +8,15 @@ import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.errors.NearestNames;
+import io.nextval.server.execution.statements.Today;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Failure;
-
-import org.jspecify.annotations.Nullable;
-
+import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work between applying a command and answering its client: waiting for a transaction, a
@@ -28,6 +28,7 @@ final class PostCommitActions {
     private final NearestNames names;
     private final NodeRemovalWaiter nodeRemovalWaiter;
     private final HeldAnswers held = new HeldAnswers();
+    private final Today today = new Today(Clock.systemUTC());
 
     PostCommitActions(ClusterView view, NearestNames names) {
         this.coordinator = view.coordinator();
@@ -47,6 +48,11 @@ final class PostCommitActions {
         return asked instanceof RemoveNodeCommand remove && answer instanceof Answer.Done
                 ? nodeRemovalWaiter.end(remove.node(), answer)
                 : null;
+    }
+
+    /** Dates the commands that a group has answered with {@link Answer.NeedsDate}. */
+    Today today() {
+        return today;
     }
 
     /** See {@link HeldAnswers#hold}. */

@@ -2,7 +2,9 @@ package io.nextval.server.execution;
 
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
-import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NextCommand;
+import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.consensus.raft.Proposal;
@@ -23,7 +25,6 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Registered;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -43,6 +44,9 @@ final class WireProposal implements Proposal {
     private final int requestId;
     private boolean waited;
 
+    /** The command as it goes into the log, which may have got today's date. */
+    private Command proposed;
+
     WireProposal(
             Command command,
             AnswerMessages messages,
@@ -51,6 +55,7 @@ final class WireProposal implements Proposal {
             Replies replies,
             int requestId) {
         this.command = command;
+        this.proposed = postCommitActions.today().addIfKnown(command);
         this.messages = messages;
         this.replica = replica;
         this.postCommitActions = postCommitActions;
@@ -60,7 +65,7 @@ final class WireProposal implements Proposal {
 
     @Override
     public Command command() {
-        return command;
+        return proposed;
     }
 
     @Override
@@ -81,6 +86,9 @@ final class WireProposal implements Proposal {
     private void pass(Answer answer) {
         if (answer instanceof Answer.Started started) {
             await(postCommitActions.outcome(started), this::applied);
+        } else if (answer instanceof Answer.NeedsDate needed) {
+            proposed = postCommitActions.today().add(command, needed);
+            replica.propose(this);
         } else if (answer instanceof Answer.Held held) {
             if (!postCommitActions.hold(held, replica, this::applied)) {
                 replies.reply(
@@ -143,13 +151,14 @@ final class WireProposal implements Proposal {
         if (answer instanceof Answer.Granted g) {
             return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap());
         } else if (answer instanceof Answer.Warned w) {
-            boolean readable =
-                    command instanceof NumberForCommand
-                            || replies.client().version() >= WARNED_SETVAL_VERSION;
-            return readable
+            return takesWarning()
                     ? CountedAnswer.result(
                             "value", w.value().first(), notices(List.of(w.warning())))
                     : frame(w.value());
+        } else if (answer instanceof Answer.Coded c) {
+            NoticeText warning = c.warning();
+            return CountedAnswer.code(
+                    c.code(), notices(warning == null ? List.of() : List.of(warning)));
         } else if (answer instanceof Answer.Reserved r) {
             return new Reserved(
                     r.sequenceId(),
@@ -174,6 +183,14 @@ final class WireProposal implements Proposal {
             return new Redirect(RedirectReason.EXPIRED, replica.group(), "");
         }
         return FailureFrames.of(new IllegalStateException("no frame for " + answer));
+    }
+
+    /** Whether the client can read a value with a warning; the frames of a plain draw have none. */
+    private boolean takesWarning() {
+        Command asked = command.withoutUser();
+        return asked instanceof SetValueCommand
+                ? replies.client().version() >= WARNED_SETVAL_VERSION
+                : !(asked instanceof NextCommand || asked instanceof NextByNameCommand);
     }
 
     private Redirect notReady() {
@@ -203,7 +220,7 @@ final class WireProposal implements Proposal {
      */
     @Override
     public void notLeader() {
-        if (!waited && command.feature() == Feature.BASE) {
+        if (!waited && proposed.feature() == Feature.BASE) {
             waited = true;
             if (replica.awaitLeader(() -> replica.propose(this))) {
                 return;

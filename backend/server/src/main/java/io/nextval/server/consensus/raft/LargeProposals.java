@@ -1,10 +1,10 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
-
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -22,7 +22,8 @@ final class LargeProposals {
 
     /** How much of an entry a command takes at most, large ones aside. */
     static int bytes(Command command) {
-        if (command instanceof NumberForCommand number) {
+        Command plain = command instanceof CounterKeyCommand key ? key.command() : command;
+        if (plain instanceof NumberForCommand number) {
             int chars = number.schema().length() + number.name().length() + number.key().length();
             return Math.max(USUAL_BYTES, 3 * chars + 32);
         }

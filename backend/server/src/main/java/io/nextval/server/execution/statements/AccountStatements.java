@@ -4,19 +4,24 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
+import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.CounterArguments;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -35,15 +40,13 @@ import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs settle, void, forget and advance, which go through the log of the sequence's group, and
@@ -69,6 +72,7 @@ final class AccountStatements {
                 types[parameter.index() - 1] = "int8";
             }
         }
+        CounterArguments.type(call.named(), types);
         boolean named =
                 !(call.sequence() instanceof SequenceReference.Argument argument)
                         || names.containsKey(argument.parameter());
@@ -127,9 +131,11 @@ final class AccountStatements {
                         request.schema(),
                         ReferenceCheck.texts(parameters),
                         context.schemas());
+        CounterChoice choice = CounterStatements.choice(call.named(), parameters);
         if (call.function() == Function.SETTLED) {
             return new StatementRouter.Later(
-                    settled(call, sequence, context).thenApply(StatementRouter.Answered::new));
+                    settled(call, sequence, choice, context)
+                            .thenApply(StatementRouter.Answered::new));
         }
         Ticket ticket = request.ticket();
         if (ticket == null) {
@@ -140,6 +146,9 @@ final class AccountStatements {
         Command.Ticketed command;
         try {
             command = command(call, ticket, sequence, parameters);
+            if (!call.named().isEmpty()) {
+                command = new OnCounterCommand(choice, false, command);
+            }
         } catch (CommandFormatException e) {
             throw CommandPlanner.tooLarge(e);
         }
@@ -188,7 +197,7 @@ final class AccountStatements {
                 reason == null ? null : value(reason, parameters).toString());
     }
 
-    private static Object value(Expression expression, List<@Nullable Object> parameters)
+    static Object value(Expression expression, List<@Nullable Object> parameters)
             throws SqlException {
         Object value;
         if (expression instanceof Expression.Parameter parameter) {
@@ -215,7 +224,7 @@ final class AccountStatements {
         return value;
     }
 
-    private static long number(Object value) throws SqlException {
+    static long number(Object value) throws SqlException {
         try {
             return value instanceof Long number
                     ? number
@@ -231,13 +240,25 @@ final class AccountStatements {
     }
 
     /**
+     * @param refusal why the call selects no counter; null if it does
      * @param last the account of the number {@code settled}
      */
-    private record Found(SequenceInfo info, @Nullable Long settled, @Nullable Account last) {
-        static Found of(GroupState state, SequenceInfo info) {
-            Long settled = state.settled(info.id());
+    private record Found(
+            SequenceInfo info,
+            @Nullable Answer refusal,
+            @Nullable Long settled,
+            @Nullable Account last) {
+        static Found of(GroupState state, SequenceInfo info, CounterChoice asked) {
+            CounterChoice choice = Today.addTo(asked, info.definition().numbering());
+            Answer refusal = state.counters().refusal(info.id(), choice);
+            Accounts accounts =
+                    refusal == null ? state.counters().accounts(info.id(), choice) : null;
+            Long settled = accounts == null ? null : accounts.settled();
             return new Found(
-                    info, settled, settled == null ? null : state.account(info.id(), settled));
+                    info,
+                    refusal,
+                    settled,
+                    accounts == null || settled == null ? null : accounts.find(settled));
         }
 
         /** Says so if the answer is the end of a skipped range, and not a number that was drawn. */
@@ -257,7 +278,7 @@ final class AccountStatements {
     }
 
     private CompletableFuture<Frame> settled(
-            AccountCall call, SequenceName name, PlanningContext context) {
+            AccountCall call, SequenceName name, CounterChoice choice, PlanningContext context) {
         int slot = Slots.of(name.schema(), name.name());
         int group = Slots.owner(view.topology().slots(), slot);
         GroupReplica replica = view.replica(group);
@@ -268,7 +289,7 @@ final class AccountStatements {
         return replica.read(
                         state -> {
                             SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
-                            return info == null ? null : Found.of(state, info);
+                            return info == null ? null : Found.of(state, info, choice);
                         })
                 .thenApply(
                         found -> {
@@ -278,6 +299,8 @@ final class AccountStatements {
                                         "relation \"" + name.display() + "\" does not exist");
                             } else if (!context.actor().may(READING, found.info())) {
                                 return FailureFrames.of(PermissionErrors.sequence(name.name()));
+                            } else if (found.refusal() instanceof Answer.Rejected refusal) {
+                                return FailureFrames.of(refusal, refusal.message());
                             }
                             return found.info().definition().accounts()
                                     ? CountedAnswer.result(

@@ -1,6 +1,8 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.command.AddKeysCommand;
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.AlterCountersCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.BeginTaskCommand;
@@ -31,6 +33,8 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
@@ -42,7 +46,6 @@ import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 import io.nextval.wire.Ticket;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,6 +63,8 @@ public final class CommandPlanner {
                 || statement instanceof AddKeys
                 || statement instanceof AddAccounts
                 || statement instanceof AlterSequenceQuota
+                || statement instanceof AlterCounters
+                || statement instanceof AdvanceCounters
                 || statement instanceof CreateSchema
                 || statement instanceof DropSchema
                 || statement instanceof ForDatabase
@@ -195,6 +200,19 @@ public final class CommandPlanner {
                     quota.name().name(),
                     quota.keys(),
                     quota.accounts());
+        } else if (statement instanceof AlterCounters alter) {
+            return new AlterCountersCommand(
+                    ticket,
+                    schemas.of(alter.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    alter.name().name(),
+                    alter.setting(),
+                    alter.value());
+        } else if (statement instanceof AdvanceCounters advance) {
+            return new AdvanceCountersCommand(
+                    ticket,
+                    schemas.of(advance.name(), sessionSchema, Schemas.Use.ALTER).name(),
+                    advance.name().name(),
+                    advance.positions());
         } else if (statement instanceof ForDatabase of) {
             return new ForDatabaseCommand(
                     of.database(), of(of.statement(), ticket, sessionSchema, context));

@@ -15,11 +15,9 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many numbers were settled, made void or forgotten, as a row; and a notice if some were
@@ -77,6 +75,12 @@ public record CountedAnswer(String label, Function function, int asked) {
     public static Result result(String label, @Nullable Long value, List<Notice> notices) {
         List<@Nullable Object> row = Collections.singletonList(value);
         return new Result(List.of(new ResultColumn(label, "int8")), List.of(row), -1, notices);
+    }
+
+    /** The row of a formatted number. */
+    public static Result code(String code, List<Notice> notices) {
+        return new Result(
+                List.of(new ResultColumn("code", "text")), List.of(List.of(code)), -1, notices);
     }
 
     static Failure noAccounts(SequenceName name) {

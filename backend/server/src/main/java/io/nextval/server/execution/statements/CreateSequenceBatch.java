@@ -20,11 +20,9 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Result;
 import io.nextval.wire.Ticket;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statements of an {@link Execute#EACH} request, which become one {@link Task.CreateSequences}
@@ -51,6 +49,7 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
         try {
             Reading reading = Parser.read(sql);
             return reading.statement() instanceof CreateSequence create
+                            && create.options().numbering().isNone()
                             && reading.folded() == null
                             && reading.notices().isEmpty()
                     ? create

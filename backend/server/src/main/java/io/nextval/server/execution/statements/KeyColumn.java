@@ -18,7 +18,6 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
-
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -66,6 +65,11 @@ record KeyColumn(String label, String type) {
                 && warned.rows().get(0).get(0) instanceof Long number) {
             return row(number, warned.notices());
         }
+        return retriable(frame);
+    }
+
+    /** Tells the driver that it may repeat a call with a key, whatever became of this attempt. */
+    static Frame retriable(Frame frame) {
         if (frame instanceof Failure failure && failure.retry() == Retry.UNKNOWN) {
             return new Failure(
                     SqlState.CANNOT_CONNECT_NOW,

@@ -10,10 +10,13 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.sql.statement.CommentOnSequence;
+import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.CreateUser;
@@ -41,7 +44,6 @@ import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
 import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionVariable;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,6 +84,12 @@ final class ProgramPlanner {
             return SelectPlanner.plan(select, sessionSchema, names, schemas);
         } else if (statement instanceof AccountCall call) {
             return AccountStatements.program(call, sessionSchema, names, schemas);
+        } else if (statement instanceof CounterCall call) {
+            return CounterStatements.program(call, sessionSchema, names, schemas);
+        } else if (statement instanceof AlterCounters alter) {
+            return alter("ALTER SEQUENCE", alter.name(), false, sessionSchema, schemas);
+        } else if (statement instanceof AdvanceCounters advance) {
+            return alter("ALTER SEQUENCE", advance.name(), false, sessionSchema, schemas);
         } else if (statement instanceof CreateSequence create) {
             create.options().resolve();
             String schema = schemas.of(create.name(), sessionSchema, Schemas.Use.CREATE).name();

@@ -9,6 +9,8 @@ import io.nextval.server.state.Answer;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.AlterSequenceQuota;
@@ -30,7 +32,6 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -76,6 +77,10 @@ record StatementAudit(AuditLog.Event event, String object, ClientInfo client, Li
             return "ALTER SEQUENCE " + name(add.name(), schema) + " ADD ACCOUNTS";
         } else if (statement instanceof AlterSequenceQuota quota) {
             return "ALTER SEQUENCE " + name(quota.name(), schema) + " QUOTA";
+        } else if (statement instanceof AlterCounters alter) {
+            return "ALTER SEQUENCE " + name(alter.name(), schema) + ' ' + alter.clause();
+        } else if (statement instanceof AdvanceCounters advance) {
+            return "ALTER SEQUENCE " + name(advance.name(), schema) + " ADVANCE COUNTERS";
         } else if (statement instanceof CreateSchema create) {
             return "CREATE SCHEMA " + create.name();
         } else if (statement instanceof DropSchema drop) {

@@ -23,6 +23,7 @@ import io.nextval.sql.Reading;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
@@ -40,15 +41,13 @@ import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.program.NameArgument;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses SQL text, then compiles it for the driver or routes it to the class that executes it.
@@ -72,6 +71,7 @@ public final class StatementRouter implements AutoCloseable {
     private final ReferenceCheck references;
     private final BacktickNames backticks;
     private final NumberForStatement keys;
+    private final CounterStatements counters;
     private final KeyParts parts;
     private final DropWarnings drops;
 
@@ -93,6 +93,7 @@ public final class StatementRouter implements AutoCloseable {
         this.backticks = new BacktickNames(view, parsers);
         this.users = new UserStatements(view);
         this.keys = new NumberForStatement(view);
+        this.counters = new CounterStatements(view);
         this.parts = new KeyParts(view);
         this.drops = new DropWarnings(view, parsers);
         this.cluster = new ClusterStatements(view);
@@ -219,12 +220,18 @@ public final class StatementRouter implements AutoCloseable {
     }
 
     /**
-     * As {@link #execute}, for a {@code number_for} statement that is in the cache; otherwise null.
-     * Called on event loops, which preserves the order of the requests of a connection.
+     * As {@link #execute}, for a cached statement that draws by key or from a counter; otherwise
+     * null. Called on event loops, which preserves the order of the requests of a connection.
      */
     public @Nullable Outcome numberFor(Execute request, ClientInfo client) {
         Reading reading = cache.known(request.sql());
         Statement statement = reading == null ? null : reading.statement();
+        if (statement instanceof CounterCall call
+                && reading != null
+                && reading.folded() == null
+                && call.function() != CounterCall.Function.PEEKCODE) {
+            return counters.execute(call, request, client);
+        }
         Expression.NumberFor number = NumberForStatement.in(statement);
         return number != null
                         && statement instanceof Select select
@@ -250,6 +257,8 @@ public final class StatementRouter implements AutoCloseable {
         Expression.NumberFor number = NumberForStatement.in(statement);
         if (number != null) {
             return keys.execute((Select) statement, number, request, client);
+        } else if (statement instanceof CounterCall call) {
+            return counters.execute(call, request, client);
         }
         try {
             if (statement instanceof AccountCall call) {

@@ -1,0 +1,257 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.jdbc.values.Casts;
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CommandFormatException;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.CounterKeyCommand;
+import io.nextval.server.command.NextByNameCommand;
+import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.OnCounterCommand;
+import io.nextval.server.command.Privileges;
+import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.endpoint.binary.ClientInfo;
+import io.nextval.server.execution.context.Actors;
+import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.query.run.Actor;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.CounterArguments;
+import io.nextval.sql.Errors;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.CounterCall;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.NamedArgument;
+import io.nextval.sql.statement.SequenceReference;
+import io.nextval.wire.Execute;
+import io.nextval.wire.Frame;
+import io.nextval.wire.Granted;
+import io.nextval.wire.Program;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
+import io.nextval.wire.Reserved;
+import io.nextval.wire.Result;
+import io.nextval.wire.SequenceRef;
+import io.nextval.wire.Ticket;
+import io.nextval.wire.program.ColumnSource;
+import io.nextval.wire.program.ProgramColumn;
+import io.nextval.wire.program.ProgramKind;
+import io.nextval.wire.program.ResultColumn;
+import io.nextval.wire.program.RowSource;
+import java.sql.SQLException;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compiles and executes a {@link CounterCall}. Thread-safe; never blocks.
+ *
+ * <p>The driver needs to know nothing about counters. To it, a draw without a key is a command with
+ * a request id, a draw with a key is a query like {@code number_for}, and a preview is a query that
+ * any node answers.
+ */
+final class CounterStatements {
+    private static final int PEEKING = Privileges.USAGE | Privileges.SELECT;
+
+    private final ClusterView view;
+    private final Actors actors;
+
+    CounterStatements(ClusterView view) {
+        this.view = view;
+        this.actors = new Actors(view);
+    }
+
+    /** What a driver does with the call; it asks for the sequence's name if that is missing. */
+    static Program program(
+            CounterCall call, String sessionSchema, Map<Integer, String> names, Schemas schemas)
+            throws SqlException {
+        String[] types = new String[call.parameterCount()];
+        Arrays.fill(types, "text");
+        CounterArguments.type(call.named(), types);
+        for (int i = 0; i < call.values().size(); i++) {
+            if (call.values().get(i) instanceof Expression.Parameter parameter) {
+                types[parameter.index() - 1] = i == 0 ? "int8" : "bool";
+            }
+        }
+        if (call.sequence() instanceof SequenceReference.Argument name
+                && !names.containsKey(name.parameter())) {
+            return program(
+                    ProgramKind.ROWS, 0, types, List.of(name.parameter()), List.of(), List.of());
+        }
+        QualifiedName name = SelectPlanner.name(call.sequence(), names);
+        String schema = schemas.of(name, sessionSchema, Schemas.Use.FUNCTION).name();
+        int slot = Slots.of(schema, name.name());
+        boolean keyed = call.key() != null;
+        return program(
+                keyed || call.function() == CounterCall.Function.PEEKCODE
+                        ? ProgramKind.QUERY
+                        : ProgramKind.COMMAND,
+                slot,
+                types,
+                List.of(),
+                List.of(new ProgramColumn(call.label(), type(call), new ColumnSource.Opaque())),
+                keyed ? List.of(new SequenceRef(schema, name.name(), slot)) : List.of());
+    }
+
+    private static Program program(
+            ProgramKind kind,
+            int slot,
+            String[] types,
+            List<Integer> names,
+            List<ProgramColumn> columns,
+            List<SequenceRef> sequences) {
+        return new Program(
+                kind,
+                "SELECT",
+                slot,
+                List.of(types),
+                names,
+                columns,
+                sequences,
+                RowSource.SINGLE,
+                List.of(),
+                List.of());
+    }
+
+    private static String type(CounterCall call) {
+        return call.function().returnsCode() ? "text" : "int8";
+    }
+
+    /** The counter that the named arguments of a call select. */
+    static CounterChoice choice(List<NamedArgument> named, List<@Nullable Object> parameters)
+            throws SqlException {
+        return new CounterChoice(
+                CounterArguments.series(named, parameters),
+                CounterArguments.day(named, parameters));
+    }
+
+    StatementRouter.Outcome execute(CounterCall call, Execute request, ClientInfo client) {
+        try {
+            QualifiedName written =
+                    SelectPlanner.name(call.sequence(), ReferenceCheck.texts(request.parameters()));
+            SequenceName name =
+                    new SequenceName(Schemas.nameOf(written, request.schema()), written.name());
+            CounterChoice choice = choice(call.named(), request.parameters());
+            Actor actor = actors.of(client.sessionUser());
+            int group =
+                    request.ticket() != null
+                            ? request.group()
+                            : Slots.owner(
+                                    view.topology().slots(), Slots.of(name.schema(), name.name()));
+            GroupReplica replica = view.replica(group);
+            if (replica == null) {
+                return new StatementRouter.Answered(
+                        new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
+            } else if (call.function() == CounterCall.Function.PEEKCODE) {
+                return new StatementRouter.Later(
+                        replica.read(state -> peek(state, name, choice, actor))
+                                .thenApply(
+                                        frame -> new StatementRouter.Answered(shown(call, frame))));
+            }
+            return new StatementRouter.Shown(
+                    new StatementRouter.Proposed(
+                            group,
+                            command(call, name, choice, request, actor),
+                            AnswerMessages.of(written, request.schema())),
+                    replies -> new ObservedReplies(replies, frame -> shown(call, frame)));
+        } catch (CommandFormatException e) {
+            return new StatementRouter.Answered(
+                    FailureFrames.of(
+                            SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage())));
+        } catch (SqlException e) {
+            return new StatementRouter.Answered(FailureFrames.of(e));
+        }
+    }
+
+    private Command command(
+            CounterCall call, SequenceName name, CounterChoice choice, Execute request, Actor actor)
+            throws SqlException {
+        boolean asCode = call.function().returnsCode();
+        String key = CounterArguments.key(call.named(), request.parameters());
+        if (key != null) {
+            return new CounterKeyCommand(
+                    choice,
+                    asCode,
+                    new NumberForCommand(
+                            actor.userId(),
+                            actor.superuser(),
+                            name.schema(),
+                            name.name(),
+                            key,
+                            view.fullWithoutBudget()));
+        }
+        Ticket ticket = request.ticket();
+        if (ticket == null) {
+            throw Errors.error(
+                    SqlState.PROTOCOL_VIOLATION, "a command requires a request id", "", 0);
+        }
+        Command.Ticketed command =
+                call.function() == CounterCall.Function.SETVAL
+                        ? new SetValueCommand(
+                                ticket,
+                                name.schema(),
+                                name.name(),
+                                AccountStatements.number(
+                                        AccountStatements.value(
+                                                call.values().get(0), request.parameters())),
+                                flag(
+                                        AccountStatements.value(
+                                                call.values().get(1), request.parameters())))
+                        : new NextByNameCommand(ticket, name.schema(), name.name(), 1, true);
+        return CommandPlanner.by(actor, new OnCounterCommand(choice, asCode, command));
+    }
+
+    private static boolean flag(Object value) throws SqlException {
+        try {
+            return Boolean.TRUE.equals(Casts.to(value, "bool", ZoneOffset.UTC));
+        } catch (SQLException e) {
+            throw Errors.error(e.getSQLState(), String.valueOf(e.getMessage()), "", 0);
+        }
+    }
+
+    private static Frame peek(
+            GroupState state, SequenceName name, CounterChoice choice, Actor actor) {
+        SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
+        if (info != null && !actor.may(PEEKING, info)) {
+            return FailureFrames.of(PermissionErrors.sequence(name.name()));
+        }
+        Answer answer =
+                info == null
+                        ? Refusals.unknownRelation(name)
+                        : state.counters()
+                                .peek(
+                                        info.id(),
+                                        Today.addTo(choice, info.definition().numbering()));
+        return answer instanceof Answer.Rejected refusal
+                ? FailureFrames.of(refusal, refusal.message())
+                : CountedAnswer.code(((Answer.Coded) answer).code(), List.of());
+    }
+
+    /** Turns a group's response into the row of the call. */
+    private static Frame shown(CounterCall call, Frame frame) {
+        if (frame instanceof Granted granted) {
+            return CountedAnswer.result(call.label(), granted.first(), List.of());
+        } else if (frame instanceof Reserved cached) {
+            return CountedAnswer.result(call.label(), cached.first(), List.of());
+        } else if (frame instanceof Result row) {
+            return new Result(
+                    List.of(new ResultColumn(call.label(), type(call))),
+                    row.rows(),
+                    -1,
+                    row.notices());
+        }
+        return call.key() == null ? frame : KeyColumn.retriable(frame);
+    }
+}

@@ -1,0 +1,157 @@
+package io.nextval.sql.reading;
+
+import io.nextval.sql.CounterArguments;
+import io.nextval.sql.Days;
+import io.nextval.sql.Errors;
+import io.nextval.sql.Identifier;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.NamedArgument;
+import io.nextval.sql.text.SourceText;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlDataTypeSpec;
+import org.apache.calcite.sql.SqlDynamicParam;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlUnknownLiteral;
+import org.apache.calcite.sql.SqlUtil;
+import org.jspecify.annotations.Nullable;
+
+/** Splits the arguments of a call into those by position and those by name. For one call. */
+final class ArgumentReader {
+    private final SourceText source;
+    private final Names names;
+    private final ExpressionReader expressions;
+    private final List<SqlNode> positional = new ArrayList<>();
+    private final List<NamedArgument> named = new ArrayList<>();
+
+    ArgumentReader(SourceText source, Names names, ExpressionReader expressions) {
+        this.source = source;
+        this.names = names;
+        this.expressions = expressions;
+    }
+
+    static boolean hasNamed(SqlCall call) {
+        return call.getOperandList().stream().anyMatch(ArgumentReader::isNamed);
+    }
+
+    private static boolean isNamed(@Nullable SqlNode operand) {
+        return operand != null && operand.getKind() == SqlKind.ARGUMENT_ASSIGNMENT;
+    }
+
+    /**
+     * Reads the named arguments, and keeps the others for {@link #positional}.
+     *
+     * @param takesKey whether {@code key} may be among them
+     * @throws SqlException 42601 for a repeated name or a wrong order, 42883 for an unknown name
+     */
+    void read(SqlCall call, String function, boolean takesKey) throws SqlException {
+        for (SqlNode operand : call.getOperandList()) {
+            int position = Positions.of(operand, source);
+            if (isNamed(operand)) {
+                SqlCall assignment = (SqlCall) operand;
+                SqlIdentifier name = assignment.operand(1);
+                add(
+                        name(names.simple(name), function, takesKey, Positions.of(name, source)),
+                        assignment.operand(0));
+            } else if (named.isEmpty()) {
+                positional.add(operand);
+            } else {
+                throw Errors.error(
+                        SqlState.SYNTAX_ERROR,
+                        "positional argument cannot follow named argument",
+                        "",
+                        position);
+            }
+        }
+    }
+
+    List<SqlNode> positional() {
+        return positional;
+    }
+
+    List<NamedArgument> named() {
+        return named;
+    }
+
+    /** Takes a positional argument as the key, which then comes first. */
+    void addKey(SqlNode key) throws SqlException {
+        add(NamedArgument.Name.KEY, key);
+        named.add(0, named.remove(named.size() - 1));
+    }
+
+    private static NamedArgument.Name name(
+            String written, String function, boolean takesKey, int position) throws SqlException {
+        for (NamedArgument.Name name : NamedArgument.Name.values()) {
+            if (name.word().equals(written) && (takesKey || name != NamedArgument.Name.KEY)) {
+                return name;
+            }
+        }
+        throw Errors.error(
+                SqlState.UNDEFINED_FUNCTION,
+                "function "
+                        + function
+                        + " has no argument named \""
+                        + Errors.shorten(written)
+                        + '"',
+                "its named arguments are "
+                        + (takesKey ? "series, on_date and key" : "series and on_date"),
+                position);
+    }
+
+    private void add(NamedArgument.Name name, SqlNode node) throws SqlException {
+        int position = Positions.of(node, source);
+        if (NamedArgument.find(named, name) != null) {
+            throw Errors.error(
+                    SqlState.SYNTAX_ERROR,
+                    "argument name \"" + name.word() + "\" used more than once",
+                    "",
+                    position);
+        } else if (SqlUtil.isNullLiteral(node, true)) {
+            throw CounterArguments.isNull(name, position);
+        }
+        boolean isDate = name == NamedArgument.Name.ON_DATE;
+        Expression value =
+                isDate ? date(node) : new KeyReader(source, names, expressions).read(node);
+        if (value == null) {
+            throw Errors.error(
+                    SqlState.UNDEFINED_FUNCTION,
+                    name.word()
+                            + " must be "
+                            + (isDate ? "a date" : "a string, an integer, a UUID or bytes"),
+                    "pass a constant or a parameter",
+                    position);
+        }
+        named.add(new NamedArgument(name, value));
+    }
+
+    private @Nullable Expression date(SqlNode node) throws SqlException {
+        if (node instanceof SqlCall cast
+                && cast.getKind() == SqlKind.CAST
+                && isDate(cast.operand(1))) {
+            return date(cast.operand(0));
+        }
+        Expression value =
+                node instanceof SqlUnknownLiteral literal && literal.tag.equalsIgnoreCase("date")
+                        ? new Expression.Literal(literal.getValue(), "text")
+                        : node instanceof SqlCharStringLiteral || node instanceof SqlDynamicParam
+                                ? expressions.read(node)
+                                : null;
+        if (value instanceof Expression.Literal literal) {
+            int unused =
+                    Days.parse(
+                            String.valueOf(literal.value()), "on_date", Positions.of(node, source));
+        }
+        return value;
+    }
+
+    private static boolean isDate(SqlNode type) {
+        return type instanceof SqlDataTypeSpec spec
+                && Identifier.fold(spec.getTypeName().toString()).equals("date");
+    }
+}

@@ -1,0 +1,120 @@
+package io.nextval.sql.reading;
+
+import io.nextval.sql.Errors;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.CounterCall;
+import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.NamedArgument;
+import io.nextval.sql.text.SourceText;
+import java.util.List;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a SELECT of nextcode or peekcode, or of a sequence function with named arguments. */
+final class CounterCallReader {
+    private final SourceText source;
+    private final Names names;
+    private final ExpressionReader expressions;
+
+    CounterCallReader(SourceText source, Names names) {
+        this.source = source;
+        this.names = names;
+        this.expressions = new ExpressionReader(source, names);
+    }
+
+    /**
+     * Returns the call, or null if there is none in the tree.
+     *
+     * @throws SqlException 42883 for wrong arguments, 0AX00 if there is anything beside it
+     */
+    @Nullable CounterCall read(SqlNode tree) throws SqlException {
+        SoleCall found = SoleCall.find(tree, names, CounterCallReader::isCounterCall);
+        CounterCall.Function function =
+                found == null ? null : CounterCall.Function.of(found.function());
+        if (found == null || function == null) {
+            return null;
+        }
+        int position = Positions.of(found.call(), source);
+        if (!found.isSole()) {
+            throw Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    function.word()
+                            + (function.returnsCode() ? "" : " with named arguments")
+                            + " must be the only expression in the statement",
+                    "put the text around the number into the sequence's FORMAT; use a batch for many numbers",
+                    position);
+        }
+        ArgumentReader arguments = new ArgumentReader(source, names, expressions);
+        arguments.read(
+                found.call(),
+                function.word(),
+                function != CounterCall.Function.PEEKCODE
+                        && function != CounterCall.Function.SETVAL);
+        List<SqlNode> positional = arguments.positional();
+        List<Expression> values = List.of();
+        int expected = 1;
+        if (function == CounterCall.Function.NUMBER_FOR && positional.size() == 2) {
+            arguments.addKey(positional.get(1));
+            expected = 2;
+        } else if (function == CounterCall.Function.SETVAL) {
+            values = setvalValues(positional, position);
+            expected = positional.size();
+        }
+        boolean lacksKey =
+                function == CounterCall.Function.NUMBER_FOR
+                        && NamedArgument.find(arguments.named(), NamedArgument.Name.KEY) == null;
+        if (positional.size() != expected
+                || lacksKey
+                || found.call().getFunctionQuantifier() != null) {
+            throw wrong(function, position);
+        }
+        return new CounterCall(
+                function,
+                found.label(),
+                expressions.sequence(positional.get(0), rule(function), function.hint()),
+                values,
+                arguments.named(),
+                source.parameterCount());
+    }
+
+    private static boolean isCounterCall(String name, SqlCall call) {
+        CounterCall.Function function = CounterCall.Function.of(name);
+        return function != null && (function.returnsCode() || ArgumentReader.hasNamed(call));
+    }
+
+    private List<Expression> setvalValues(List<SqlNode> positional, int position)
+            throws SqlException {
+        int count = positional.size();
+        Expression value = count == 2 || count == 3 ? expressions.number(positional.get(1)) : null;
+        Expression called =
+                count == 3 ? expressions.read(positional.get(2)) : Expression.Literal.TRUE;
+        boolean isFlag =
+                called instanceof Expression.Parameter
+                        || (called instanceof Expression.Literal flag
+                                && flag.value() instanceof Boolean);
+        if (value == null || !isFlag) {
+            throw wrong(CounterCall.Function.SETVAL, position);
+        }
+        return List.of(value, called);
+    }
+
+    private static String rule(CounterCall.Function function) {
+        String more =
+                switch (function) {
+                    case NUMBER_FOR -> " and a key";
+                    case SETVAL -> ", an integer and an optional boolean";
+                    default -> "";
+                };
+        return "function "
+                + function.word()
+                + " takes the name of a sequence"
+                + more
+                + ", followed by named arguments";
+    }
+
+    private static SqlException wrong(CounterCall.Function function, int position) {
+        return Errors.error(SqlState.UNDEFINED_FUNCTION, rule(function), function.hint(), position);
+    }
+}

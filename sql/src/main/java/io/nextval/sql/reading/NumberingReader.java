@@ -1,0 +1,114 @@
+package io.nextval.sql.reading;
+
+import io.nextval.sql.CodeFormat;
+import io.nextval.sql.Errors;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the options of a sequence that set its series, periods and format. */
+final class NumberingReader {
+
+    private static final int MONTHS = 12;
+
+    private final Tokens tokens;
+    private @Nullable Boolean series;
+    private Numbering.@Nullable Per per;
+    private int startMonth = 1;
+    private @Nullable String zone;
+    private @Nullable String format;
+
+    NumberingReader(Tokens tokens) {
+        this.tokens = tokens;
+    }
+
+    NumberingOptions options() {
+        return new NumberingOptions(series, per, startMonth, zone, format);
+    }
+
+    /** Reads one option if it is next. */
+    boolean accept() throws SqlException {
+        int position = tokens.position();
+        boolean with = tokens.accept("WITH", "SERIES");
+        if (with || tokens.accept("WITHOUT", "SERIES")) {
+            series = once(series, with, position);
+        } else if (tokens.accept("PER")) {
+            per = once(per, period(), position);
+        } else if (tokens.accept("NO", "PERIOD")) {
+            per = once(per, Numbering.Per.NONE, position);
+        } else if (tokens.accept("TIME")) {
+            tokens.expect("ZONE");
+            zone = once(zone, zone(), position);
+        } else if (tokens.accept("NO", "TIME", "ZONE")) {
+            zone = once(zone, "", position);
+        } else if (tokens.accept("FORMAT")) {
+            format = once(format, format(), position);
+        } else if (tokens.accept("NO", "FORMAT")) {
+            format = once(format, "", position);
+        } else if (tokens.isNext("STARTING")) {
+            throw invalid("STARTING MONTH must directly follow PER YEAR", "", position);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private static <T> T once(@Nullable T before, T value, int position) throws SqlException {
+        if (before != null) {
+            throw OptionsReader.repeated(position);
+        }
+        return value;
+    }
+
+    private Numbering.Per period() throws SqlException {
+        Numbering.Per period = Numbering.Per.valueOf(tokens.expect("YEAR", "MONTH", "DAY"));
+        if (period == Numbering.Per.YEAR && tokens.accept("STARTING")) {
+            tokens.expect("MONTH");
+            int position = tokens.position();
+            long month = tokens.bigint();
+            if (month < 1 || month > MONTHS) {
+                throw invalid(
+                        "STARTING MONTH (" + month + ") must be between 1 and 12", "", position);
+            }
+            startMonth = (int) month;
+        }
+        return period;
+    }
+
+    /** Offsets and abbreviations are refused: PostgreSQL and Java read them differently. */
+    private String zone() throws SqlException {
+        int position = tokens.position();
+        String name = tokens.string();
+        for (String known : ZoneId.getAvailableZoneIds()) {
+            if (known.equalsIgnoreCase(name)) {
+                return known;
+            }
+        }
+        throw invalid(
+                "TIME ZONE \"" + Errors.shorten(name) + "\" is not the name of a time zone",
+                "use a name of the IANA database, such as 'UTC' or 'Asia/Kolkata'",
+                position);
+    }
+
+    private String format() throws SqlException {
+        int position = tokens.position();
+        String text = tokens.string();
+        if (text.isEmpty() || text.getBytes(StandardCharsets.UTF_8).length > CodeFormat.BYTES_MAX) {
+            throw invalid("FORMAT must have 1 to " + CodeFormat.BYTES_MAX + " bytes", "", position);
+        }
+        try {
+            CodeFormat unused = CodeFormat.of(text);
+        } catch (CodeFormat.Violation e) {
+            throw invalid(String.valueOf(e.getMessage()), "", position);
+        }
+        return text;
+    }
+
+    private static SqlException invalid(String message, String hint, int position) {
+        return Errors.error(SqlState.INVALID_PARAMETER_VALUE, message, hint, position);
+    }
+}

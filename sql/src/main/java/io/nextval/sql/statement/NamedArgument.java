@@ -1,0 +1,33 @@
+package io.nextval.sql.statement;
+
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An argument that is passed by name, as in {@code series => 'acme'}.
+ *
+ * @param value a literal or a parameter; a series or a key may have casts, see {@link KeyText}
+ */
+public record NamedArgument(Name name, Expression value) {
+    /** The names that there are. */
+    public enum Name {
+        SERIES,
+        ON_DATE,
+        KEY;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The value of the argument with this name; null if there is none. */
+    public static @Nullable Expression find(List<NamedArgument> arguments, Name name) {
+        for (NamedArgument argument : arguments) {
+            if (argument.name() == name) {
+                return argument.value();
+            }
+        }
+        return null;
+    }
+}
