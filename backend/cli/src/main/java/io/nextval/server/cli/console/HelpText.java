@@ -115,12 +115,15 @@ final class HelpText {
                 option: AS { smallint | integer | bigint } | INCREMENT [BY] n | START [WITH] n
                       | MINVALUE n | NO MINVALUE | MAXVALUE n | NO MAXVALUE
                       | CACHE n | NO CACHE | ORDER | NO ORDER | CYCLE | NO CYCLE
-                      | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS\
+                      | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS
+                      | WITH SERIES | PER { YEAR [STARTING MONTH m] | MONTH | DAY }
+                      | TIME ZONE 'zone' | FORMAT 'format'
+                \\h FORMAT lists the fields of a format.\
                 """;
         statements.put(
                 "ADVANCE",
                 """
-                SELECT advance('name', n [, 'reason'])
+                SELECT advance('name', n [, 'reason'] [, series => 'text'] [, on_date => 'date'])
                 Moves the sequence forward past n, never back, and keeps its idempotency keys.\
                 """);
         statements.put(
@@ -136,6 +139,10 @@ final class HelpText {
                 """
                 ALTER SEQUENCE [IF EXISTS] name option … [RESTART [[WITH] n]]
                 ALTER SEQUENCE name QUOTA [KEYS limit] [ACCOUNTS limit]
+                ALTER SEQUENCE name QUOTA COUNTERS { n | DEFAULT }
+                ALTER SEQUENCE name CLOSE BEFORE 'date'
+                ALTER SEQUENCE name ADVANCE COUNTERS (series, date, last_value [, is_called]), …
+                ALTER SEQUENCE name NEW COUNTERS SKIP n
                 ALTER SEQUENCE [IF EXISTS] name OWNER TO user
                 limit:  n | DEFAULT | UNLIMITED
                 """
@@ -157,26 +164,27 @@ final class HelpText {
                 "NEXTVAL",
                 """
                 SELECT nextval('name') [FROM generate_series(1, n)]
+                SELECT nextval('name' [, series => 'text'] [, on_date => 'date'])
                 SELECT NEXT VALUE FOR name
                 SELECT currval('name'), lastval()\
                 """);
         statements.put(
                 "NUMBER_FOR",
                 """
-                SELECT number_for('name', 'key')
+                SELECT number_for('name', 'key' [, series => 'text'] [, on_date => 'date'])
                 The same idempotency key gets the same number, as long as the key is kept.\
                 """);
         statements.put(
                 "SETVAL",
                 """
-                SELECT setval('name', n [, is_called])
+                SELECT setval('name', n [, is_called] [, series => 'text'] [, on_date => 'date'])
                 Forgets the idempotency keys of a sequence without accounts; see \\h advance.\
                 """);
         statements.put(
                 "SELECT",
                 """
                 SELECT … FROM pg_sequences [WHERE …] [ORDER BY …] [LIMIT n]
-                  also: nextval.sequences, nextval.nodes, nextval.numbers and more; \\h VIEWS lists all.\
+                  also: nextval.sequences, nextval.series, nextval.numbers and more; \\h VIEWS lists all.\
                 """);
         statements.put(
                 "SETTLE",
@@ -186,7 +194,8 @@ final class HelpText {
                 SELECT void('name', n, …, 'reason')
                 SELECT settled('name')
                 SELECT forget('name', n)
-                SELECT … FROM nextval.numbers [WHERE …]\
+                SELECT … FROM nextval.numbers [WHERE …]
+                To select a counter, end a call with: series => 'text', on_date => 'date'\
                 """);
         statements.put(
                 "SHOW",
@@ -198,7 +207,8 @@ final class HelpText {
                 SHOW CREATE SEQUENCE name
                 SHOW { variable | ALL }\
                 """);
-        addUsers(statements);
+        addSeries(statements);
+addUsers(statements);
         addSession(statements);
         statements.put("DESCRIBE", "DESCRIBE name");
         statements.put("VALUES", "VALUES (expression, …)");
@@ -208,6 +218,34 @@ final class HelpText {
         sameAs(statements, "NEXTVAL", "CURRVAL", "LASTVAL");
         sameAs(statements, "SETTLE", "SETTLED", "VOID", "FORGET");
         return statements;
+    }
+
+    private static void addSeries(Map<String, String> statements) {
+        statements.put(
+                "NEXTCODE",
+                """
+                SELECT nextcode('name' [, series => 'text'] [, on_date => 'date'] [, key => 'key'])
+                SELECT peekcode('name' [, series => 'text'] [, on_date => 'date'])
+                nextcode draws a number and returns it in the sequence's FORMAT; peekcode draws nothing.
+                series:   selects the counter of a sequence WITH SERIES
+                on_date:  selects the period and fills the date fields; default: today in TIME ZONE
+                key:      an idempotency key, which always returns its first text
+                SELECT … FROM nextval.series lists the counters.\
+                """);
+        sameAs(statements, "NEXTCODE", "PEEKCODE");
+        statements.put(
+                "FORMAT",
+                """
+                CREATE SEQUENCE name … FORMAT 'INV/{YY}-{EE}/{N:6}'
+                {N:6}        the number, padded to at least six digits; required
+                {series}     the series
+                {YYYY} {YY}  the year in which the date's fiscal year begins
+                {EEEE} {EE}  the year in which it ends
+                {MM} {DD}    the month and the day
+                {luhn}       the Luhn check digit of all preceding digits
+                {mod97}      the ISO 7064 MOD 97-10 check digits of all preceding letters and digits
+                RF{rf}       the ISO 11649 check digits of the following letters and digits\
+                """);
     }
 
     private static void addUsers(Map<String, String> statements) {

@@ -22,7 +22,7 @@ final class Keywords {
                                     + " WHERE WITH WITHOUT ABORT ADD CALL END GRANT GRANTS HOST"
                                     + " ISOLATION LEVEL NOSUPERUSER ONLY OWNER PASSWORD RELEASE RESET"
                                     + " REVOKE SAVEPOINT SUPERUSER TIME TO UPDATE USAGE USE USER"
-                                    + " WRITE ZONE")
+                                    + " WRITE ZONE BEFORE CLOSE COUNTERS DAY FORMAT MONTH NEW NEXTCODE" + " PEEKCODE PER SERIES SKIP STARTING YEAR")
                             .split(" ", -1));
 
     /** After these a person types a parenthesis, not a blank. */
@@ -36,9 +36,9 @@ final class Keywords {
                     "FORGET",
                     "GENERATE_SERIES",
                     "LASTVAL",
-                    "NEXTVAL",
+                    "NEXTCODE", "NEXTVAL",
                     "NOW",
-                    "NUMBER_FOR",
+                    "NUMBER_FOR", "PEEKCODE",
                     "SETTLE",
                     "SETTLED",
                     "SETVAL",

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.console;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.wire.program.SessionVariable;
 
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 final class SqlCompleter implements Completer {
     private static final List<String> FIRST =
             HelpText.topics().stream()
-                    .filter(topic -> !Keywords.FUNCTIONS.contains(topic))
+                    .filter(topic -> !Keywords.FUNCTIONS.contains(topic) && !topic.equals("FORMAT"))
                     .map(topic -> topic.equals("COMMENT") ? "COMMENT ON SEQUENCE" : topic)
                     .toList();
 
@@ -45,6 +47,16 @@ final class SqlCompleter implements Completer {
 
     private static final List<String> OF_CLUSTER =
             List.of("ADD HOST", "REMOVE NODE", "SET REPLICAS");
+
+    private static final List<String> PERIODS = List.of("YEAR", "MONTH", "DAY");
+
+    /** The named arguments of the functions that select a counter. */
+    private static final List<String> COUNTER_ARGUMENTS = List.of("series =>", "on_date =>");
+
+    private static final Set<String> COUNTER_FUNCTIONS = Set.of("ADVANCE", "FORGET", "NEXTCODE", "NEXTVAL", "NUMBER_FOR", "PEEKCODE", "SETTLE", "SETTLED", "SETVAL", "VOID");
+
+    /** A call that is still open, after the comma that follows an argument. */
+    private static final Pattern NEXT_ARGUMENT = Pattern.compile("(\\w+)\\s*\\([^()]*,\\s*\\w*$");
 
     private static final List<String> FORMATS = List.of("table", "csv", "raw-csv", "json");
     private static final List<String> SWITCH = List.of("on", "off");
@@ -76,6 +88,11 @@ final class SqlCompleter implements Completer {
             names.get(word).forEach(name -> candidates.add(open(name)));
             return;
         }
+        List<String> arguments = namedArguments(line);
+        if (arguments.stream().anyMatch(name -> name.startsWith(word.toLowerCase(Locale.ROOT)))) {
+            add(candidates, arguments, "");
+            return;
+        }
         switch (first) {
             case "\\FORMAT" -> add(candidates, FORMATS, "");
             case "\\PSET" -> add(candidates, before.equals("FORMAT") ? FORMATS : pset(before), "");
@@ -95,6 +112,8 @@ final class SqlCompleter implements Completer {
             default -> {
                 if (isNext(words, "ALTER", "CLUSTER")) {
                     add(candidates, OF_CLUSTER, word);
+                } else if (before.equals("PER")) {
+                    add(candidates, PERIODS, word);
                 } else if (isNext(words, "REMOVE", "NODE")) {
                     add(candidates, names.nodes(), "");
                 } else if (words.size() == 2 && Set.of("CREATE", "ALTER", "DROP").contains(first)) {
@@ -128,6 +147,19 @@ final class SqlCompleter implements Completer {
         return last >= 2
                 && words.get(last - 2).equalsIgnoreCase(first)
                 && words.get(last - 1).equalsIgnoreCase(second);
+    }
+
+    /** Returns the named arguments that may start at the cursor, without those already given. */
+    private static List<String> namedArguments(ParsedLine line) {
+        String typed = line.line().substring(0, line.cursor()).replaceAll("'[^']*'", "''");
+        Matcher call = NEXT_ARGUMENT.matcher(typed);
+        String function = call.find() ? call.group(1).toUpperCase(Locale.ROOT) : "";
+        if (!COUNTER_FUNCTIONS.contains(function)) {
+            return List.of();
+        }
+        String given = call.group().toLowerCase(Locale.ROOT).replaceAll("\\s*=>", " =>");
+        Stream<String> key = function.equals("NEXTCODE") ? Stream.of("key =>") : Stream.empty();
+        return Stream.concat(COUNTER_ARGUMENTS.stream(), key).filter(name -> !given.contains(name)).toList();
     }
 
     private static List<String> pset(String before) {
