@@ -14,15 +14,13 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.program.ResultColumn;
-
-import org.apache.calcite.rel.type.RelDataType;
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.apache.calcite.rel.type.RelDataType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A query that is ready to run, any number of times and on several threads at once.
@@ -52,14 +50,14 @@ record PlannedQuery(
         return reads(fill -> fill == CatalogView.Fill.FIGURES);
     }
 
-    /** The names of the sequences whose accounts are needed; null if none are. */
-    @Nullable Predicate<SequenceName> accounts(Execution run) {
+    /** The names of the sequences whose counters or accounts are needed; null if none are. */
+    @Nullable Predicate<SequenceName> counters(Execution run) {
         List<Scan> ofNumbers =
                 scans.stream()
                         .filter(
                                 scan ->
                                         scan.relation() instanceof Relation.View view
-                                                && view.view() == CatalogView.NUMBERS)
+                                                && view.view().fill() == CatalogView.Fill.NUMBERS)
                         .toList();
         return switch (ofNumbers.size()) {
             case 0 -> null;

@@ -21,7 +21,7 @@ import io.nextval.server.query.value.SentBytes;
 import io.nextval.server.query.value.Texts;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.view.SequenceAccounts;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.text.NearestName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
@@ -30,10 +30,6 @@ import io.nextval.sql.statement.Query;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
-
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
-
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,6 +44,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans and runs queries for {@link CatalogQueries}. The plan determines which data is needed, the
@@ -108,7 +106,7 @@ final class QueryEngine {
             SequenceChoice choice = names == null ? plan.choice(before) : SequenceChoice.ALL;
             Set<Integer> old = new ConcurrentSkipListSet<>();
             QuerySource from = plan.lists() ? source.orLastKnown(old::add, threads) : source;
-            return read(from, plan, names, choice, plan.accounts(before))
+            return read(from, plan, names, choice, plan.counters(before))
                     .thenApply(data -> execute(query, plan, typed, session, data))
                     .thenCompose(rows -> rows)
                     .thenApply(result -> old.isEmpty() ? result : withWarning(result, old));
@@ -149,7 +147,7 @@ final class QueryEngine {
             PlannedQuery plan,
             @Nullable Set<QualifiedName> names,
             SequenceChoice choice,
-            @Nullable Predicate<SequenceName> accounts) {
+            @Nullable Predicate<SequenceName> counters) {
         CompletableFuture<Supplier<List<SequenceRow>>> sequences =
                 names == null
                         ? source.chosen(choice)
@@ -160,10 +158,10 @@ final class QueryEngine {
                 plan.readsCatalog()
                         ? source.catalogState()
                         : CompletableFuture.completedFuture(CatalogState.EMPTY);
-        CompletableFuture<Supplier<List<SequenceAccounts>>> numbers =
-                accounts == null
+        CompletableFuture<Supplier<List<CounterList>>> numbers =
+                counters == null
                         ? CompletableFuture.completedFuture(List::of)
-                        : source.accounts(accounts);
+                        : source.counters(counters);
         CompletableFuture<Observed> observed =
                 plan.readsReport()
                         ? source.report().thenCombine(source.events(), Observed::new)

@@ -1,7 +1,6 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.server.query.view.CatalogView;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -208,7 +207,7 @@ final class HelpText {
                 SHOW { variable | ALL }\
                 """);
         addSeries(statements);
-addUsers(statements);
+        addUsers(statements);
         addSession(statements);
         statements.put("DESCRIBE", "DESCRIBE name");
         statements.put("VALUES", "VALUES (expression, …)");

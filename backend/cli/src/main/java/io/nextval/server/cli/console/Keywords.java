@@ -22,7 +22,8 @@ final class Keywords {
                                     + " WHERE WITH WITHOUT ABORT ADD CALL END GRANT GRANTS HOST"
                                     + " ISOLATION LEVEL NOSUPERUSER ONLY OWNER PASSWORD RELEASE RESET"
                                     + " REVOKE SAVEPOINT SUPERUSER TIME TO UPDATE USAGE USE USER"
-                                    + " WRITE ZONE BEFORE CLOSE COUNTERS DAY FORMAT MONTH NEW NEXTCODE" + " PEEKCODE PER SERIES SKIP STARTING YEAR")
+                                    + " WRITE ZONE BEFORE CLOSE COUNTERS DAY FORMAT MONTH NEW NEXTCODE"
+                                    + " PEEKCODE PER SERIES SKIP STARTING YEAR")
                             .split(" ", -1));
 
     /** After these a person types a parenthesis, not a blank. */
@@ -36,9 +37,11 @@ final class Keywords {
                     "FORGET",
                     "GENERATE_SERIES",
                     "LASTVAL",
-                    "NEXTCODE", "NEXTVAL",
+                    "NEXTCODE",
+                    "NEXTVAL",
                     "NOW",
-                    "NUMBER_FOR", "PEEKCODE",
+                    "NUMBER_FOR",
+                    "PEEKCODE",
                     "SETTLE",
                     "SETTLED",
                     "SETVAL",

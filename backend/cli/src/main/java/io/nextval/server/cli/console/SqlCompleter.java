@@ -1,19 +1,17 @@
 package io.nextval.server.cli.console;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.wire.program.SessionVariable;
-
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
-
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Completes console commands, keywords in the case that was begun, and names of sequences. */
 final class SqlCompleter implements Completer {
@@ -53,7 +51,18 @@ final class SqlCompleter implements Completer {
     /** The named arguments of the functions that select a counter. */
     private static final List<String> COUNTER_ARGUMENTS = List.of("series =>", "on_date =>");
 
-    private static final Set<String> COUNTER_FUNCTIONS = Set.of("ADVANCE", "FORGET", "NEXTCODE", "NEXTVAL", "NUMBER_FOR", "PEEKCODE", "SETTLE", "SETTLED", "SETVAL", "VOID");
+    private static final Set<String> COUNTER_FUNCTIONS =
+            Set.of(
+                    "ADVANCE",
+                    "FORGET",
+                    "NEXTCODE",
+                    "NEXTVAL",
+                    "NUMBER_FOR",
+                    "PEEKCODE",
+                    "SETTLE",
+                    "SETTLED",
+                    "SETVAL",
+                    "VOID");
 
     /** A call that is still open, after the comma that follows an argument. */
     private static final Pattern NEXT_ARGUMENT = Pattern.compile("(\\w+)\\s*\\([^()]*,\\s*\\w*$");
@@ -159,7 +168,9 @@ final class SqlCompleter implements Completer {
         }
         String given = call.group().toLowerCase(Locale.ROOT).replaceAll("\\s*=>", " =>");
         Stream<String> key = function.equals("NEXTCODE") ? Stream.of("key =>") : Stream.empty();
-        return Stream.concat(COUNTER_ARGUMENTS.stream(), key).filter(name -> !given.contains(name)).toList();
+        return Stream.concat(COUNTER_ARGUMENTS.stream(), key)
+                .filter(name -> !given.contains(name))
+                .toList();
     }
 
     private static List<String> pset(String before) {

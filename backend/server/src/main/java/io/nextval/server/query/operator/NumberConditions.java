@@ -6,8 +6,10 @@ import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.state.view.Account;
-
-import org.apache.calcite.plan.RelOptUtil;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexBuilder;
@@ -20,15 +22,10 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
-
 /**
  * What a query says about the rows of {@code nextval.numbers}, so that of millions only those are
- * made that it needs: names of sequences, bounds of the number, that it is open, and a LIMIT of
- * rows by number or by time. The operators do all of it once more, so this only has to keep enough.
+ * made that it needs: its counters, bounds of the number, that it is open, and a LIMIT of rows by
+ * number or by time. The operators do all of it once more, so this only has to keep enough.
  */
 final class NumberConditions {
     private static final CatalogView VIEW = CatalogView.NUMBERS;
@@ -36,7 +33,7 @@ final class NumberConditions {
     private static final int STATE = VIEW.column("state");
     private static final int DRAWN = VIEW.column("drawn_at");
 
-    private static final Set<SqlKind> BOUNDS =
+    static final Set<SqlKind> BOUNDS =
             EnumSet.of(
                     SqlKind.EQUALS,
                     SqlKind.LESS_THAN,
@@ -51,7 +48,7 @@ final class NumberConditions {
     private record First(
             boolean descending, boolean byTime, @Nullable Scalar offset, @Nullable Scalar limit) {}
 
-    private final NameConditions names;
+    private final CounterConditions counters;
     private final List<Bound> bounds = new ArrayList<>();
     private final List<Scalar> states = new ArrayList<>();
     private final @Nullable First first;
@@ -61,14 +58,10 @@ final class NumberConditions {
      */
     NumberConditions(
             List<RexNode> conditions, @Nullable Sort sort, RexBuilder rex, Scalars scalars) {
-        List<RexNode> all = new ArrayList<>();
-        for (RexNode condition : conditions) {
-            all.addAll(RelOptUtil.conjunctions(RexUtil.expandSearch(rex, null, condition)));
-        }
-        names = NameConditions.of(VIEW, all, null, scalars);
+        counters = new CounterConditions(VIEW, conditions, rex, scalars);
         boolean complete = true;
-        for (RexNode condition : all) {
-            complete &= isTaken(condition, scalars) || NameConditions.isOfNames(condition, 0);
+        for (RexNode condition : counters.others()) {
+            complete &= isTaken(condition, scalars);
         }
         first = complete && sort != null ? first(sort, scalars) : null;
     }
@@ -101,8 +94,8 @@ final class NumberConditions {
                 && bounds.add(new Bound(kind, value));
     }
 
-    /** Numbers differ in a sequence, so what comes behind one in ORDER BY does not matter. */
-    private static @Nullable First first(Sort sort, Scalars scalars) {
+    /** Numbers are unique within a counter, so later items of ORDER BY cannot reorder its rows. */
+    private @Nullable First first(Sort sort, Scalars scalars) {
         for (RelFieldCollation field : sort.getCollation().getFieldCollations()) {
             int column = NameConditions.source(sort.getInput(), field.getFieldIndex());
             if (column == NUMBER
@@ -112,7 +105,7 @@ final class NumberConditions {
                         column == DRAWN,
                         sort.offset == null ? null : scalars.build(sort.offset),
                         sort.fetch == null ? null : scalars.build(sort.fetch));
-            } else if (column != 0 && column != 1) {
+            } else if (!counters.isOfCounter(column)) {
                 return null;
             }
         }
@@ -120,7 +113,7 @@ final class NumberConditions {
     }
 
     SequenceChoice names(Execution run) {
-        return names.choice(run);
+        return counters.names(run);
     }
 
     NumberChoice choice(Execution run) {
@@ -163,7 +156,7 @@ final class NumberConditions {
             most = wanted > Long.MAX_VALUE - skipped ? Long.MAX_VALUE : skipped + wanted;
         }
         return new NumberChoice(
-                names.choice(run).test(),
+                counters.filter(run),
                 least,
                 greatest,
                 open,

@@ -11,8 +11,14 @@ import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.NumberRows;
 import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
+import io.nextval.server.query.view.SeriesRows;
 import io.nextval.server.state.SequenceName;
-
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -41,13 +47,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
-
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Set;
 
 /** Makes operators of Calcite's algebra, and notes what they scan. One thread, one plan. */
 public final class PlanBuilder {
@@ -104,7 +103,7 @@ public final class PlanBuilder {
                                 : build(filter.getInput());
                 return Operators.filter(input, condition);
             } else if (rel instanceof Project project) {
-                noteColumns(project);
+                noteColumns(project.getInput(), project.getProjects(), ImmutableBitSet.of());
                 return Operators.project(
                         build(project.getInput()), scalars.build(project.getProjects()));
             } else if (rel instanceof Join join) {
@@ -113,6 +112,10 @@ public final class PlanBuilder {
                 if (aggregate.getGroupSets().size() > 1) {
                     throw QueryException.notSupported("ROLLUP, CUBE or GROUPING SETS");
                 }
+                noteColumns(
+                        aggregate.getInput(),
+                        List.of(),
+                        ImmutableBitSet.of(RelOptUtil.getAllFields(aggregate)));
                 return Aggregates.of(
                         build(aggregate.getInput()),
                         aggregate.getGroupSet().asList(),
@@ -147,7 +150,14 @@ public final class PlanBuilder {
                 NumberConditions numbers =
                         new NumberConditions(conditions, limits.get(scan), rexBuilder, scalars);
                 scans.add(new Scan(relation, null, null, numbers::names));
-                return run -> Operators.over(NumberRows.of(run, numbers.choice(run)));
+                ImmutableBitSet used = used(scan);
+                return run -> new NumberRows(run, numbers.choice(run), used::get);
+            } else if (of.view() == CatalogView.SERIES) {
+                CounterConditions counters =
+                        new CounterConditions(of.view(), conditions, rexBuilder, scalars);
+                scans.add(new Scan(relation, null, null, counters::names));
+                ImmutableBitSet used = used(scan);
+                return run -> new SeriesRows(run, counters.filter(run), used::get);
             }
             int column = of.view().sequenceColumn();
             NameConditions names =
@@ -162,17 +172,17 @@ public final class PlanBuilder {
             return Operators.scan(relation, used(scan));
         }
 
-        /** Finds out which columns of a scan are used, if nothing but this is above it. */
-        private void noteColumns(Project project) {
-            List<RexNode> expressions = new ArrayList<>(project.getProjects());
-            RelNode input = project.getInput();
+        /** Notes which columns an operator uses, if its input is a scan or a filtered scan. */
+        private void noteColumns(RelNode operand, List<RexNode> computed, ImmutableBitSet read) {
+            List<RexNode> expressions = new ArrayList<>(computed);
+            RelNode input = operand;
             if (input instanceof Filter filter) {
                 expressions.add(filter.getCondition());
                 input = filter.getInput();
             }
             if (input instanceof TableScan scan
                     && expressions.stream().allMatch(FilterPushdown::isMovable)) {
-                columns.put(scan, RelOptUtil.InputFinder.bits(expressions, null));
+                columns.put(scan, RelOptUtil.InputFinder.bits(expressions, null).union(read));
             }
         }
 

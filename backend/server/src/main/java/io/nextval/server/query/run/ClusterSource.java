@@ -11,16 +11,14 @@ import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
+import io.nextval.server.state.estimate.FurthestCounters;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.KnownNode;
-import io.nextval.server.state.view.SequenceAccounts;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,13 +34,14 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Fetches query data from the Raft groups and nodes of this node's cluster. */
 public final class ClusterSource implements QuerySource {
     private static final Comparator<SequenceRow> BY_NAME =
             Comparator.comparing(SequenceRow::schema).thenComparing(SequenceRow::name);
 
-    private static final Comparator<SequenceAccounts> ACCOUNTS_BY_NAME =
+    private static final Comparator<CounterList> COUNTERS_BY_NAME =
             Comparator.comparing(s -> s.sequence().fullName(), SequenceName.BY_SCHEMA);
 
     /** Drivers ask another node when one has been silent for one and a half seconds. */
@@ -114,8 +113,7 @@ public final class ClusterSource implements QuerySource {
     }
 
     @Override
-    public CompletableFuture<Supplier<List<SequenceAccounts>>> accounts(
-            Predicate<SequenceName> test) {
+    public CompletableFuture<Supplier<List<CounterList>>> counters(Predicate<SequenceName> test) {
         List<CompletableFuture<SequenceList>> reads = new ArrayList<>();
         for (GroupReplica replica : view.replicas()) {
             if (replica.group() != GroupState.CATALOG_GROUP) {
@@ -127,8 +125,11 @@ public final class ClusterSource implements QuerySource {
                         done ->
                                 () ->
                                         reads.stream()
-                                                .flatMap(r -> r.join().accounts(test).stream())
-                                                .sorted(ACCOUNTS_BY_NAME)
+                                                .flatMap(
+                                                        r ->
+                                                                SingleCounter.andOthers(
+                                                                        r.join(), test))
+                                                .sorted(COUNTERS_BY_NAME)
                                                 .toList());
     }
 
@@ -176,23 +177,20 @@ public final class ClusterSource implements QuerySource {
 
     private CompletableFuture<List<SequenceRow>> sequences(
             GroupReplica replica, Set<QualifiedName> names) {
-        return read(replica, state -> infos(state, names))
-                .thenApply(infos -> rows(infos, replica.group()));
+        return read(replica, state -> rows(state, names));
     }
 
-    private static List<SequenceInfo> infos(GroupState state, Set<QualifiedName> names) {
-        List<SequenceInfo> infos = new ArrayList<>();
+    private static List<SequenceRow> rows(GroupState state, Set<QualifiedName> names) {
+        List<SequenceRow> rows = new ArrayList<>();
         for (QualifiedName name : names) {
             SequenceInfo info = state.sequenceInfo(String.valueOf(name.schema()), name.name());
             if (info != null) {
-                infos.add(info);
+                FurthestCounters counters =
+                        info.counters() == null ? null : new FurthestCounters(state.sequenceList());
+                rows.add(new SequenceRow(info, state.group(), counters));
             }
         }
-        return infos;
-    }
-
-    private static List<SequenceRow> rows(List<SequenceInfo> infos, int group) {
-        return infos.stream().map(info -> new SequenceRow(info, group)).toList();
+        return rows;
     }
 
     @Override

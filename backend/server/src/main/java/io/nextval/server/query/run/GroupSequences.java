@@ -1,8 +1,8 @@
 package io.nextval.server.query.run;
 
+import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +21,10 @@ public record GroupSequences(int group, SequenceList all) {
     public static List<SequenceRow> rows(List<GroupSequences> groups, SequenceChoice choice) {
         List<SequenceRow> rows = new ArrayList<>();
         for (GroupSequences group : groups) {
+            FurthestCounters counters = new FurthestCounters(group.all);
             for (SequenceInfo info :
                     group.all.first(choice.test(), choice.order(), choice.most())) {
-                rows.add(new SequenceRow(info, group.group));
+                rows.add(new SequenceRow(info, group.group, counters));
             }
         }
         if (rows.size() > choice.most()) {

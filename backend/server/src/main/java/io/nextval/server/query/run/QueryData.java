@@ -2,14 +2,12 @@ package io.nextval.server.query.run;
 
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
-import io.nextval.server.state.view.SequenceAccounts;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data fetched for one execution of a query, shared by all of its views. {@code QueryEngine}
@@ -19,7 +17,7 @@ import java.util.List;
  * @param catalog schemas and users; empty unless the query needs them
  * @param report the status of the nodes; empty unless the query needs it
  * @param events recent events, newest first; empty unless the query needs them
- * @param accounts the sequences WITH ACCOUNTS; empty unless the query needs them
+ * @param counters see {@link QuerySource#counters}; empty unless the query needs them
  */
 public record QueryData(
         List<SequenceRow> sequences,
@@ -30,7 +28,7 @@ public record QueryData(
         List<QuerySource.SettingRow> settings,
         ClusterReport report,
         List<Event> events,
-        List<SequenceAccounts> accounts) {
+        List<CounterList> counters) {
 
     /** The data of a query that fetches nothing. */
     public static final QueryData EMPTY =
@@ -48,13 +46,13 @@ public record QueryData(
     /** Returns a copy with the cluster status and events. */
     public QueryData with(ClusterReport report, List<Event> events) {
         return new QueryData(
-                sequences, catalog, nodes, groups, slots, settings, report, events, accounts);
+                sequences, catalog, nodes, groups, slots, settings, report, events, counters);
     }
 
-    /** Returns a copy with the accounts. */
-    public QueryData with(List<SequenceAccounts> accounts) {
+    /** Returns a copy with the counters. */
+    public QueryData with(List<CounterList> counters) {
         return new QueryData(
-                sequences, catalog, nodes, groups, slots, settings, report, events, accounts);
+                sequences, catalog, nodes, groups, slots, settings, report, events, counters);
     }
 
     public @Nullable SequenceRow sequence(QualifiedName name) {

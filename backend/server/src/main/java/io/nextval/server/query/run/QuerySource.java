@@ -3,13 +3,10 @@ package io.nextval.server.query.run;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.view.SequenceAccounts;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the data that queries read. Called by the query engine; thread-safe and non-blocking.
@@ -41,12 +39,12 @@ public interface QuerySource {
     }
 
     /**
-     * Reads the accounts of the sequences whose names pass the test. Fails like {@link #sequences}.
+     * Reads the counters and accounts of the sequences whose names pass the test. A sequence that
+     * has accounts but no counters appears as a list of one counter. Fails like {@link #sequences}.
      *
-     * @return a supplier of the accounts, sorted by schema and name; call it on a worker thread
+     * @return a supplier of the lists, sorted by schema and name; call it on a worker thread
      */
-    default CompletableFuture<Supplier<List<SequenceAccounts>>> accounts(
-            Predicate<SequenceName> test) {
+    default CompletableFuture<Supplier<List<CounterList>>> counters(Predicate<SequenceName> test) {
         return CompletableFuture.completedFuture(List::of);
     }
 

@@ -1,15 +1,28 @@
 package io.nextval.server.query.run;
 
+import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.SequenceDefinition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a group knows of one of its sequences, at one place of its log.
  *
  * @param info the sequence
  * @param group number of the group that owns it
+ * @param counters those of that group; may be null if the sequence has none
  */
-public record SequenceRow(SequenceInfo info, int group) {
+public record SequenceRow(SequenceInfo info, int group, @Nullable FurthestCounters counters) {
+    /** A sequence without counters. */
+    public SequenceRow(SequenceInfo info, int group) {
+        this(info, group, null);
+    }
+
+    /** The sequence at the position that is closest to exhaustion. May scan all of its counters. */
+    public SequenceInfo furthest() {
+        return counters == null ? info : counters.positioned(info);
+    }
+
     public String schema() {
         return info.schema();
     }

@@ -1,10 +1,9 @@
 package io.nextval.server.query.view;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The system views, each with its schema, its columns and the data that it needs. */
 public enum CatalogView {
@@ -99,18 +98,21 @@ public enum CatalogView {
                     + " data_type text, start_value int8, increment int8, min_value int8,"
                     + " max_value int8, cycle bool, comment text, numbers_left numeric,"
                     + " drawn_last_hour int8, drawn_last_day int8, seconds_left_by_hour_rate int8,"
-                    + " seconds_left_by_day_rate int8, ends_in text, keep_keys text"),
+                    + " seconds_left_by_day_rate int8, ends_in text, keep_keys text,"
+                    + " with_series bool, per text, starting_month int4, time_zone text,"
+                    + " format text, closed_before date, new_counters_skip int8, counters int8"),
     NUMBERS(
             "nextval",
             Fill.NUMBERS,
             "sequence_schema text, sequence_name text, number int8, state text, key text,"
                     + " drawn_by text, drawn_at timestamptz, ended_by text, ended_at timestamptz,"
-                    + " reason text, last_number int8, count int8"),
+                    + " reason text, last_number int8, count int8, series text,"
+                    + " period_start date, on_date date, code text"),
     SEQUENCE_USAGE(
             "nextval",
             Fill.SEQUENCES,
             "schema text, name text, keys int8, keys_quota text, accounts int8, accounts_quota text,"
-                    + " forgotten_up_to int8"),
+                    + " forgotten_up_to int8, counters int8, counters_quota text"),
     GRANTS(
             "nextval",
             Fill.ALL,
@@ -153,7 +155,13 @@ public enum CatalogView {
             "schema text, name text, create_statement text, more_statements text,"
                     + " last_value int8, is_called bool"),
     PG_RANGE("pg_catalog", Fill.HINTS, PgColumns.RANGE),
-    PG_POLICY("pg_catalog", Fill.HINTS, PgColumns.POLICY);
+    PG_POLICY("pg_catalog", Fill.HINTS, PgColumns.POLICY),
+    SERIES(
+            "nextval",
+            Fill.NUMBERS,
+            "sequence_schema text, sequence_name text, series text, period_start date,"
+                    + " period_end date, last_value int8, is_called bool, accounts int8,"
+                    + " settled int8, forgotten_up_to int8");
 
     /** What must be read before a view can be filled. */
     public enum Fill {
@@ -161,7 +169,7 @@ public enum CatalogView {
         SEQUENCES,
         /** The sequences, and the users, since it names them. */
         ALL,
-        /** What sequences know of their numbers, and the users. */
+        /** The counters and accounts of sequences, and the users. */
         NUMBERS,
         /** The schemas and users. */
         CATALOG,
@@ -240,7 +248,7 @@ public enum CatalogView {
     public int namesColumn() {
         return switch (this) {
             case TABLES, COLUMNS -> 1;
-            case DUMP_SEQUENCES, NUMBERS -> 0;
+            case DUMP_SEQUENCES, NUMBERS, SERIES -> 0;
             default -> sequenceColumn();
         };
     }

@@ -10,6 +10,7 @@ import io.nextval.server.state.view.Grant;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
@@ -27,9 +28,6 @@ import io.nextval.sql.statement.Privilege;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserOptions;
 import io.nextval.sql.statement.UserReference;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code nextval dump} reads: the statements that make each user, schema and sequence again.
@@ -167,7 +166,8 @@ public final class DumpRows {
                                 d.cache(),
                                 d.ordered(),
                                 keepsOtherwise ? d.keepKeysSeconds() : null,
-                                d.accounts() ? true : null)));
+                                d.accounts() ? true : null,
+                                NumberingOptions.of(d.numbering()))));
     }
 
     /** Grants the same to all who have the same, in as few statements as have place for them. */

@@ -1,93 +1,97 @@
 package io.nextval.server.query.view;
 
-import io.nextval.server.command.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.NumberChoice;
+import io.nextval.server.query.run.Operator;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
-import io.nextval.server.state.view.SequenceAccounts;
+import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of {@code nextval.numbers}, one at a time: there may be many millions. Those of
- * sequences that the user may not read are left out. One run, one thread.
+ * The rows of {@code nextval.numbers}, made while they are read: there may be many millions. Each
+ * counter has its own accounts, so the bounds and the limit of a {@link NumberChoice} apply to each
+ * counter separately. One run, one thread.
  */
-public final class NumberRows implements Iterator<@Nullable Object[]> {
-    private static final int READING = Privileges.USAGE | Privileges.SELECT;
+public final class NumberRows implements Operator.Cursor {
+    private static final int CODE = CatalogView.NUMBERS.column("code");
 
     private final Execution run;
     private final NumberChoice choice;
-    private final Iterator<SequenceAccounts> sequences;
+    private final CounterCursor counters;
+    private final boolean needsCode;
     private final Map<Long, String> users = new HashMap<>();
-    private @Nullable SequenceInfo sequence;
-    private @Nullable AccountList list;
+    private @Nullable CounterInfo counter;
     private Iterator<Account> accounts = Collections.emptyIterator();
     private long left;
 
-    private NumberRows(Execution run, NumberChoice choice) {
+    /**
+     * @param used says which columns matter; the others may be null
+     */
+    public NumberRows(Execution run, NumberChoice choice, IntPredicate used) {
         this.run = run;
         this.choice = choice;
-        Actor actor = run.session().actor();
-        List<SequenceAccounts> readable =
-                run.data().accounts().stream()
-                        .filter(s -> actor.may(READING, s.sequence()))
-                        .filter(s -> choice.sequences().test(s.sequence().fullName()))
-                        .toList();
-        sequences = readable.iterator();
-    }
-
-    public static Iterator<@Nullable Object[]> of(Execution run, NumberChoice choice) {
-        return new NumberRows(run, choice);
+        counters =
+                new CounterCursor(
+                        run, choice.counters(), sequence -> sequence.definition().accounts());
+        needsCode = used.test(CODE);
     }
 
     @Override
-    public boolean hasNext() {
+    public @Nullable Object @Nullable [] next() {
         while (left == 0 || !accounts.hasNext()) {
-            if (!sequences.hasNext()) {
-                return false;
+            CounterInfo next = counters.next();
+            if (next == null) {
+                return null;
             }
-            SequenceAccounts next = sequences.next();
-            AccountList all = next.accounts();
+            counter = next;
+            open(next.accounts());
+        }
+        left--;
+        return row(counters.sequence(), Objects.requireNonNull(counter), accounts.next());
+    }
+
+    private void open(@Nullable AccountList all) {
+        if (all != null) {
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
-            sequence = next.sequence();
-            list = all;
             accounts =
                     all.between(choice.least(), choice.greatest(), choice.openOnly(), latestFirst);
             left = choice.byTime() && !all.inTimeOrder() ? Long.MAX_VALUE : choice.most();
         }
-        return true;
     }
 
-    @Override
-    public @Nullable Object[] next() {
-        Account account = accounts.next();
-        left--;
-        SequenceInfo of = sequence;
-        boolean ended = !account.open();
+    private @Nullable Object[] row(SequenceInfo sequence, CounterInfo of, Account account) {
         return new @Nullable Object[] {
-            of == null ? null : of.schema(),
-            of == null ? null : of.name(),
+            sequence.schema(),
+            sequence.name(),
             account.number(),
             account.state().word(),
             account.key(),
-            user(account.drawer()),
+            user(of, account.drawer()),
             time(account.drawnMillis()),
-            ended ? user(account.ender()) : null,
+            account.open() ? null : user(of, account.ender()),
             time(account.endedMillis()),
             account.reason(),
             account.last(),
-            account.count()
+            account.count(),
+            SeriesRows.series(of),
+            SeriesRows.date(of.periodStart()),
+            SeriesRows.date(account.day()),
+            needsCode
+                    ? sequence.definition()
+                            .numbering()
+                            .codeIfKnown(
+                                    of.series(), of.periodStart(), account.day(), account.number())
+                    : null
         };
     }
 
@@ -96,9 +100,9 @@ public final class NumberRows implements Iterator<@Nullable Object[]> {
     }
 
     /** The user's name, null if nobody had logged in. */
-    private @Nullable String user(long id) {
+    private @Nullable String user(CounterInfo of, long id) {
         if (id < 0) {
-            return Objects.requireNonNull(list).restoredUser(id);
+            return Objects.requireNonNull(of.accounts()).restoredUser(id);
         }
         return id == Actor.NOBODY
                 ? null

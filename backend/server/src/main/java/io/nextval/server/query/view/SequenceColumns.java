@@ -4,14 +4,15 @@ import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Interval;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of {@code nextval.sequences}. There are many, and may be a hundred thousand rows, so
@@ -52,28 +53,48 @@ final class SequenceColumns {
             case 14 -> d.maxValue();
             case 15 -> d.cycle();
             case 16 -> s.info().comment();
+            case 24, 25, 26, 27, 28, 29, 30 ->
+                    ofNumbering(column, d.numbering(), s.info().counters());
             default -> CatalogRows.mayRead(s, run) ? ofUse(column, s) : null;
+        };
+    }
+
+    private static @Nullable Object ofNumbering(
+            int column, Numbering numbering, @Nullable CounterSummary counters) {
+        Numbering.Per per = numbering.per();
+        return switch (column) {
+            case 24 -> numbering.series();
+            case 25 -> per == Numbering.Per.NONE ? null : per.name().toLowerCase(Locale.ROOT);
+            case 26 -> per == Numbering.Per.YEAR ? (Long) (long) numbering.startMonth() : null;
+            case 27 -> CatalogRows.known(numbering.zone());
+            case 28 -> CatalogRows.known(numbering.format());
+            case 29 -> counters == null ? null : SeriesRows.date(counters.closedBefore());
+            case 30 -> counters == null ? null : (Long) counters.newCountersSkip();
+            default -> throw new IllegalArgumentException("column " + column);
         };
     }
 
     /** What tells how the sequence is used is for those who may read it. */
     private static @Nullable Object ofUse(int column, SequenceRow s) {
         SequenceInfo info = s.info();
+        // Rates are not kept per counter, so a sequence with counters has no forecast.
+        CounterSummary counters = info.counters();
         return switch (column) {
-            case 5 -> percentUsed(s);
-            case 17 -> new BigDecimal(info.numbersLeft());
+            case 5 -> percentUsed(s.furthest());
+            case 17 -> new BigDecimal(s.furthest().numbersLeft());
             case 18 -> info.drawnLastHour();
             case 19 -> info.drawnLastDay();
-            case 20 -> info.secondsLeftByHour();
-            case 21 -> info.secondsLeftByDay();
-            case 22 -> TimeLeft.text(info);
+            case 20 -> counters == null ? info.secondsLeftByHour() : null;
+            case 21 -> counters == null ? info.secondsLeftByDay() : null;
+            case 22 -> counters == null ? TimeLeft.text(info) : null;
             case 23 -> Interval.text(info.definition().keepKeysSeconds());
+            case 31 -> counters == null ? null : (Long) counters.count();
             default -> throw new IllegalArgumentException("column " + column);
         };
     }
 
     /** How much of the way from one bound to the other lies behind the sequence, in percent. */
-    static BigDecimal percentUsed(SequenceRow s) {
+    static BigDecimal percentUsed(SequenceInfo s) {
         SequenceDefinition d = s.definition();
         boolean up = d.increment() > 0;
         long steps = up ? s.lastValue() - d.minValue() : d.maxValue() - s.lastValue();

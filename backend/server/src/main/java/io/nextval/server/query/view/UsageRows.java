@@ -1,14 +1,16 @@
 package io.nextval.server.query.view;
 
 import io.nextval.server.query.run.SequenceRow;
+import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.statement.AlterSequenceQuota;
-
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-import java.util.Locale;
-
-/** The rows of {@code nextval.sequence_usage}: keys and accounts, counted, and their quotas. */
+/**
+ * The rows of {@code nextval.sequence_usage}: keys, accounts and counters, counted, and their
+ * quotas.
+ */
 final class UsageRows {
     private UsageRows() {}
 
@@ -17,6 +19,7 @@ final class UsageRows {
      */
     static @Nullable Object[] of(SequenceRow sequence, boolean readable) {
         SequenceUsage sequenceUsage = sequence.info().sequenceUsage();
+        CounterSummary counters = sequenceUsage.counters();
         return new @Nullable Object[] {
             sequence.schema(),
             sequence.name(),
@@ -24,7 +27,9 @@ final class UsageRows {
             quota(sequenceUsage.quota().keys()),
             readable && sequence.definition().accounts() ? (Long) sequenceUsage.accounts() : null,
             quota(sequenceUsage.quota().accounts()),
-            readable ? sequenceUsage.forgotten() : null
+            readable ? sequenceUsage.forgotten() : null,
+            readable && counters != null ? (Long) counters.count() : null,
+            counters == null ? null : quota(counters.quota())
         };
     }
 
