@@ -3,6 +3,9 @@ package io.nextval.server.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -15,7 +18,10 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +88,24 @@ class SeriesIT {
 
     private static String code(String date) throws SQLException {
         return run(acme("nextcode", date, ""));
+    }
+
+    /** A comment after a statement is its result. */
+    @Test
+    void theExamplesOfTheManualGiveTheirResults() throws IOException, SQLException {
+        String page = Files.readString(Path.of(System.getProperty("basedir"), "../docs/series.md"));
+        Matcher block = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL).matcher(page);
+        int results = 0;
+        while (block.find()) {
+            Matcher statement = Pattern.compile("([^;]+);(?: +-- (.*))?").matcher(block.group(1));
+            while (statement.find()) {
+                assertThat(run(statement.group(1)))
+                        .as(statement.group(1))
+                        .isEqualTo(Objects.requireNonNullElse(statement.group(2), ""));
+                results += statement.group(2) == null ? 0 : 1;
+            }
+        }
+        assertThat(results).isGreaterThan(10);
     }
 
     @Test
