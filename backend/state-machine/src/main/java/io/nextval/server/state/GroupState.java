@@ -6,7 +6,6 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
-import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientRecord;
 import io.nextval.server.state.clients.ClientRefusals;
@@ -24,7 +23,7 @@ import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
 import io.nextval.server.state.snapshot.SnapshotReader;
 import io.nextval.server.state.snapshot.SnapshotWriter;
-import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.CounterReader;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.KnownNode;
@@ -382,7 +381,7 @@ public final class GroupState {
     }
 
     /** Reads single counters. The applying thread only. */
-    public CounterReads counters() {
+    public CounterReader counters() {
         return new CounterReads(sequences);
     }
 
@@ -396,23 +395,6 @@ public final class GroupState {
     public @Nullable SequenceInfo sequenceInfo(String schema, String name) {
         Sequence sequence = sequences.look(new SequenceName(schema, name));
         return sequence == null ? null : sequence.info(logTimeMillis);
-    }
-
-    /**
-     * The last number of the sequence with this id up to which all are settled or void; null if
-     * there is none, or the sequence keeps no accounts. The applying thread only.
-     */
-    public @Nullable Long settled(long id) {
-        Sequence sequence = sequences.look(id);
-        Accounts accounts = sequence == null ? null : sequence.accounts();
-        return accounts == null ? null : accounts.settled();
-    }
-
-    /** The account of a number, or the range around it; or null. The applying thread only. */
-    public @Nullable Account account(long id, long number) {
-        Sequence sequence = sequences.look(id);
-        Accounts accounts = sequence == null ? null : sequence.accounts();
-        return accounts == null ? null : accounts.find(number);
     }
 
     /**

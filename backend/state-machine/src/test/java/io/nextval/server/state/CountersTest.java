@@ -2,6 +2,7 @@ package io.nextval.server.state;
 
 import static io.nextval.server.state.Requests.one;
 import static io.nextval.server.state.Requests.sqlStateOf;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AdvanceCommand;
@@ -107,7 +108,7 @@ class CountersTest {
     }
 
     private CounterSummary summary() {
-        return state.sequenceInfo("public", "s").counters();
+        return requireNonNull(requireNonNull(state.sequenceInfo("public", "s")).counters());
     }
 
     private void endAndForget(String series, int day, long number) {
@@ -200,7 +201,7 @@ class CountersTest {
                                 new OnCounterCommand(
                                         new CounterChoice("a", APRIL), true, first.command())))
                 .isEqualTo(answer);
-        assertThat(((Answer.Coded) answer).warning().sqlState()).isEqualTo("01NV5");
+        assertThat(requireNonNull(((Answer.Coded) answer).warning()).sqlState()).isEqualTo("01NV5");
         assertThat(code(draw("a", MARCH))).isEqualTo("a/2026-03-31/12");
         assertThat(summary().count()).isEqualTo(1);
     }
@@ -291,6 +292,6 @@ class CountersTest {
         alter(AlterCounters.Setting.CLOSE_BEFORE, APRIL);
         CounterList counters = state.sequenceList().counters(name -> true).get(0);
         assertThat(counters.find(first, MARCH - 30)).isNull();
-        assertThat(counters.find(second, MARCH - 30).lastValue()).isEqualTo(2);
+        assertThat(requireNonNull(counters.find(second, MARCH - 30)).lastValue()).isEqualTo(2);
     }
 }

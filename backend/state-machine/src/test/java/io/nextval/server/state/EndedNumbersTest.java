@@ -10,25 +10,24 @@ import static io.nextval.server.state.Requests.one;
 import static io.nextval.server.state.Requests.plain;
 import static io.nextval.server.state.Requests.readyGroup;
 import static io.nextval.server.state.Requests.sqlStateOf;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-
-import java.util.List;
 
 /** A sequence that keeps accounts is told what became of its numbers. */
 @Timeout(60)
@@ -79,7 +78,9 @@ class EndedNumbersTest {
 
     private @Nullable Long settled() {
         SequenceInfo info = state.sequenceInfo("public", NAME);
-        return info == null ? null : state.settled(info.id());
+        AccountList accounts =
+                info == null ? null : state.counters().accounts(info.id(), CounterChoice.NONE);
+        return accounts == null ? null : accounts.settled();
     }
 
     private static long count(Answer answer) {

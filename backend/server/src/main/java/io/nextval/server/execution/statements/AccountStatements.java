@@ -18,8 +18,8 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
-import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.view.Account;
+import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.CounterArguments;
 import io.nextval.sql.QualifiedName;
@@ -251,7 +251,7 @@ final class AccountStatements {
         static Found of(GroupState state, SequenceInfo info, CounterChoice asked) {
             CounterChoice choice = Today.addTo(asked, info.definition().numbering());
             Answer refusal = state.counters().refusal(info.id(), choice);
-            Accounts accounts =
+            AccountList accounts =
                     refusal == null ? state.counters().accounts(info.id(), choice) : null;
             Long settled = accounts == null ? null : accounts.settled();
             return new Found(

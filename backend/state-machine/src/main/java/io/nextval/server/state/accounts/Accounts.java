@@ -311,6 +311,7 @@ public final class Accounts implements AccountList {
     }
 
     /** The account of a number, or the skipped range around it; null if there is none. */
+    @Override
     public @Nullable Account find(long number) {
         int at = pageOf(number);
         if (at < 0 || before(page(at).last(), number)) {

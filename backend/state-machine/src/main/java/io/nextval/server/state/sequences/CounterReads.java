@@ -3,19 +3,20 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.view.CounterReader;
 import io.nextval.sql.Days;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one counter of a sequence, and changes nothing. The applying thread only. */
-public final class CounterReads {
+public final class CounterReads implements CounterReader {
     private final SequenceTable table;
 
     public CounterReads(SequenceTable table) {
         this.table = table;
     }
 
-    /** What a draw of a text from the sequence with this id would answer now, limits aside. */
+    @Override
     public Answer peek(long id, CounterChoice choice) {
         Sequence sequence = Objects.requireNonNull(table.look(id));
         Answer refusal = CounterRefusals.of(sequence, choice);
@@ -37,14 +38,12 @@ public final class CounterReads {
         return Codes.of(counter.previewNext(), sequence, selection.series(), selection.day());
     }
 
-    /** Why a choice selects no counter of the sequence with this id; null if it selects one. */
+    @Override
     public @Nullable Answer refusal(long id, CounterChoice choice) {
         return CounterRefusals.of(Objects.requireNonNull(table.look(id)), choice);
     }
 
-    /**
-     * The accounts of a choice that was not refused, to be read at once; null if there are none.
-     */
+    @Override
     public @Nullable Accounts accounts(long id, CounterChoice choice) {
         return accounts(Objects.requireNonNull(table.look(id)), choice);
     }

@@ -34,4 +34,7 @@ public interface AccountList {
 
     /** The last number whose account was forgotten; null if none was. */
     @Nullable Long forgotten();
+
+    /** The account of a number, or the skipped range around it; null if there is none. */
+    @Nullable Account find(long number);
 }

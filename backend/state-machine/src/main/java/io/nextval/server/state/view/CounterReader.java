@@ -1,0 +1,22 @@
+package io.nextval.server.state.view;
+
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.Answer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one counter of a sequence, by the sequence's id, and changes nothing. The applying thread
+ * only.
+ */
+public interface CounterReader {
+    /** What a draw of a text would answer now, limits aside. */
+    Answer peek(long id, CounterChoice choice);
+
+    /** Why a choice selects no counter; null if it selects one, or the sequence needs none. */
+    @Nullable Answer refusal(long id, CounterChoice choice);
+
+    /**
+     * The accounts of a choice that was not refused, to be read at once; null if there are none.
+     */
+    @Nullable AccountList accounts(long id, CounterChoice choice);
+}
