@@ -3,6 +3,7 @@ package io.nextval.sql;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.NamedArgument;
+import io.nextval.sql.statement.ShowCounters;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,13 @@ final class CounterText {
 
     static String of(NamedArgument argument) {
         return argument.name().word() + " => " + ExpressionText.of(argument.value());
+    }
+
+    static String of(ShowCounters show) {
+        return "SHOW COUNTERS OF "
+                + show.name().toSql()
+                + (show.withAccounts() ? " WITH ACCOUNTS" : "")
+                + (show.cursor().isEmpty() ? "" : " FROM " + ExpressionText.string(show.cursor()));
     }
 
     private static String position(AdvanceCounters.Position position) {

@@ -31,6 +31,7 @@ import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SetConfig;
 import io.nextval.sql.statement.SetReplicas;
 import io.nextval.sql.statement.Show;
+import io.nextval.sql.statement.ShowCounters;
 import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.ShowVariable;
 import io.nextval.sql.statement.Statement;
@@ -96,6 +97,8 @@ public final class StatementText {
             return "ALTER SEQUENCE " + alter.name().toSql() + ' ' + alter.clause();
         } else if (statement instanceof AdvanceCounters advance) {
             return CounterText.of(advance);
+        } else if (statement instanceof ShowCounters show) {
+            return CounterText.of(show);
         } else if (statement instanceof ShowKeys show) {
             return "SHOW KEYS PART " + show.part();
         } else if (statement instanceof ForDatabase of) {

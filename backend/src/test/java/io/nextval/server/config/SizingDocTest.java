@@ -6,10 +6,6 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * The tables of {@code docs/sizing.md} are what the code computes; -Dnextval.docs.write rewrites
@@ -35,7 +33,7 @@ class SizingDocTest {
     void theSizesAreThoseOfThePlan() throws IOException {
         assertTable(
                 "sizes",
-                "| heap | budget | sequences | keys | open accounts | settled accounts | client sessions |",
+                "| heap | budget | sequences | counters | keys | open accounts | settled accounts | client sessions |",
                 byHeap(SizingDocTest::sizes));
     }
 
@@ -47,6 +45,7 @@ class SizingDocTest {
                 " | ",
                 mib(data),
                 about(Math.min(data / (HeapBytes.SEQUENCE + NAME_CHARS), sequencesMax)),
+                about(data / (HeapBytes.COUNTER + HeapBytes.STRING + NAME_CHARS)),
                 about(Math.min(data / HeapBytes.KEY, StateLimits.KEYS_PER_GROUP_MAX)),
                 about(accounts / (ACCOUNT + HeapBytes.PREPAID_REASON)),
                 about(accounts / ACCOUNT),
@@ -66,7 +65,16 @@ class SizingDocTest {
                                 + " plus its name; "
                                 + HeapBytes.ACCOUNT_LIST
                                 + " more WITH ACCOUNTS |",
-                        "| idempotency key | " + HeapBytes.KEY + ", whatever its length |",
+                        "| [counter](series.md) | "
+                                + (HeapBytes.COUNTER + HeapBytes.STRING)
+                                + " plus its series; "
+                                + HeapBytes.ACCOUNT_LIST
+                                + " more WITH ACCOUNTS. The first of a sequence takes "
+                                + String.format(Locale.ROOT, "%,d", HeapBytes.COUNTER_TABLE)
+                                + " more |",
+                        "| idempotency key | "
+                                + HeapBytes.KEY
+                                + ", whatever its length; twice as much in a sequence with counters |",
                         "| account of a number | "
                                 + ACCOUNT
                                 + " plus its key and reason; "

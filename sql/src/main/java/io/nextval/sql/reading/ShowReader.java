@@ -5,14 +5,13 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.Show.What;
+import io.nextval.sql.statement.ShowCounters;
 import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.ShowVariable;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.Token;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Reads SHOW and DESCRIBE, after their first word. */
 final class ShowReader {
@@ -44,6 +43,13 @@ final class ShowReader {
         }
         if (tokens.accept("KEYS", "PART")) {
             return done(new ShowKeys(tokens.bigint()));
+        }
+        if (tokens.accept("COUNTERS", "OF")) {
+            QualifiedName name = tokens.qualifiedName();
+            boolean withAccounts = tokens.accept("WITH", "ACCOUNTS");
+            return done(
+                    new ShowCounters(
+                            name, withAccounts, tokens.accept("FROM") ? tokens.string() : ""));
         }
         if (tokens.accept("ALL")) {
             return done(new ShowVariable("all"));

@@ -38,6 +38,7 @@ public sealed interface Statement
                 AlterSequenceQuota,
                 SetReplicas,
                 Show,
+                ShowCounters,
                 ShowKeys,
                 ShowVariable,
                 UseSequence {

@@ -19,13 +19,6 @@ import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code nextval import}: imports sequences and auto-increment columns from another database. */
 @Command(
@@ -323,6 +320,9 @@ final class ImportCommand implements Callable<Integer> {
                                     + source
                                     + ": it defines no sequence or auto-increment column, or the"
                                     + " options select none.");
+        }
+        if (!dryRun && Importer.skipsInNewCounters(outcomes)) {
+            streams.err().println(DumpMarks.NEW_COUNTERS.formatted("the source was read"));
         }
         String steps = Steps.advice(outcomes);
         if (!steps.isEmpty()) {

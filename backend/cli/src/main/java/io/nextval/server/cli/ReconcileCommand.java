@@ -1,7 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.reconcile.Pair;
+import io.nextval.server.cli.reconcile.CounterColumns;
 import io.nextval.server.cli.reconcile.PairFile;
 import io.nextval.server.cli.reconcile.Reconciler;
 import io.nextval.server.cli.terminal.Streams;
@@ -12,13 +12,6 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -30,6 +23,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
  * {@code nextval reconcile}: loads the idempotency keys of an application's table into a sequence.
@@ -92,6 +89,26 @@ final class ReconcileCommand implements Callable<Integer> {
     private @Nullable String numberColumn;
 
     @Option(
+            names = "--code-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Column of the formatted numbers that nextcode returned, instead of --number-column.")
+    private @Nullable String codeColumn;
+
+    @Option(
+            names = "--series-column",
+            paramLabel = "COLUMN",
+            description = "Column of the series, for a sequence WITH SERIES. Default: series.")
+    private @Nullable String seriesColumn;
+
+    @Option(
+            names = "--date-column",
+            paramLabel = "COLUMN",
+            description =
+                    "Column of the documents' dates, as in 2026-03-31, for a sequence with PER or a date in its FORMAT. Default: on_date or date.")
+    private @Nullable String dateColumn;
+
+    @Option(
             names = "--encoding",
             paramLabel = "NAME",
             description =
@@ -108,12 +125,16 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (codeColumn != null && numberColumn != null) {
+            throw usage("--code-column replaces --number-column; give only one of them");
+        }
         PairFile file =
                 new PairFile(
                         from.toString().equals("-") ? "standard input" : from.toString(),
                         keyColumn,
-                        numberColumn);
-        List<Pair> pairs = read(file);
+                        numberColumn,
+                        new CounterColumns(seriesColumn, dateColumn, codeColumn));
+        read(file);
         String password = passwords.get("Password: ", streams, environment);
         try (Connection cluster = connection.connect(password, environment)) {
             QualifiedName name = name(cluster);
@@ -123,7 +144,7 @@ final class ReconcileCommand implements Callable<Integer> {
                         "there is no sequence " + name.toSql() + "; restore or create it first");
             }
             Reconciler reconciler = new Reconciler(cluster, name, definition);
-            List<String> conflicts = reconciler.check(pairs);
+            List<String> conflicts = reconciler.check(file.resolve(definition.numbering()));
             if (!conflicts.isEmpty()) {
                 conflicts.stream().limit(CONFLICTS_SHOWN_MAX).forEach(streams.err()::println);
                 throw new StartupException(
@@ -158,14 +179,15 @@ final class ReconcileCommand implements Callable<Integer> {
         }
     }
 
-    private List<Pair> read(PairFile file) throws IOException {
+    private void read(PairFile file) throws IOException {
         if (from.toString().equals("-")) {
-            return file.read(streams.in());
+            file.read(streams.in());
+            return;
         } else if (!Files.isReadable(from) || Files.isDirectory(from)) {
             throw usage("cannot read the file " + from + "; --from takes a CSV file");
         }
         try (BufferedReader in = TextFile.open(from, encoding)) {
-            return file.read(in);
+            file.read(in);
         }
     }
 

@@ -7,15 +7,6 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.fixtures.ThreeNodes;
 import io.nextval.server.node.Node;
-
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code nextval recover} on copies of one directory, that of a node of three which are gone. */
 @Timeout(240)
@@ -54,6 +52,16 @@ final class RecoverIT {
                     "CREATE SEQUENCE set_back",
                     "SELECT setval('set_back', 9000)",
                     "SELECT setval('set_back', 5)",
+                    "CREATE SEQUENCE codes WITH SERIES MAXVALUE 20000",
+                    "ALTER SEQUENCE codes ADVANCE COUNTERS ('a', NULL, 41), ('set_back', NULL, 9000), ('few', NULL, 19500)",
+                    "SELECT setval('codes', 5, series => 'set_back')",
+                    "ALTER SEQUENCE codes NEW COUNTERS SKIP 30",
+                    "SELECT setval('codes', 2, series => 'set_early')",
+                    "ALTER SEQUENCE codes NEW COUNTERS SKIP 0",
+                    "CREATE SEQUENCE again PER YEAR",
+                    "SELECT setval('again', 300, on_date => '2026-01-01')",
+                    "DROP SEQUENCE again",
+                    "CREATE SEQUENCE again PER YEAR",
                     "CREATE SEQUENCE gone",
                     "DROP SEQUENCE gone");
 
@@ -150,6 +158,13 @@ final class RecoverIT {
                     .contains("orders anna USAGE");
             assertThat(read(node, "SELECT sequenceowner FROM pg_sequences WHERE schemaname='shop'"))
                     .isEqualTo("anna\n");
+            assertThat(
+                            read(
+                                    node,
+                                    "SELECT series, last_value FROM nextval.series ORDER BY last_value"))
+                    .isEqualTo("set_early 1030\na 1041\nnull 1300\nset_back 10000\nfew 20000\n");
+            assertThat(read(node, "SELECT nextval('codes', series => 'unknown')"))
+                    .isEqualTo("1031\n");
             assertThat(read(node, "SELECT id FROM nextval.nodes")).isEqualTo("n2\n");
             run(node, List.of("CREATE SCHEMA a", "CREATE SEQUENCE a.b", "DROP SCHEMA a CASCADE"));
         }
@@ -187,12 +202,13 @@ final class RecoverIT {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).contains("nothing was changed", "--yes").hasLineCount(1);
         assertThat(run.out())
-                .contains("Node n2 of the cluster ", "sequences           6", " 0 min ago")
+                .contains("Node n2 of the cluster ", "sequences           8", " 0 min ago")
                 .containsPattern("public\\.orders +41 +1042\n")
                 .containsPattern("public\\.few +none +none\n")
                 .contains(
                         "public.few is exhausted at its MAXVALUE 500",
                         "public.ring has CYCLE",
+                        "public.codes has counters; advanced: 4; moved backward by a last change that may not have been committed: 2; exhausted: 1; new counters skip 1030 values",
                         "public.set_back was moved backward by its last change",
                         "public.gone was dropped by one of the last statements",
                         "only if " + OTHERS + " cannot come back");

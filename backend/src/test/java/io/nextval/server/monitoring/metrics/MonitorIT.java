@@ -9,11 +9,6 @@ import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.BufferedReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
@@ -34,6 +29,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A member of pg_monitor sees every figure, and no key. */
 @Timeout(180)
@@ -134,6 +132,7 @@ final class MonitorIT {
                 for (String sql :
                         List.of(
                                 "SHOW KEYS PART 0",
+                                "SHOW COUNTERS OF invoices",
                                 "SELECT * FROM nextval.dump_catalog",
                                 "SELECT * FROM nextval.dump_sequences",
                                 "SELECT number_for('invoices', '" + KEY + "')",

@@ -56,6 +56,12 @@ public record AdvanceCountersCommand(
         return true;
     }
 
+    /** It may create a counter within the values that a draw would have skipped. */
+    @Override
+    public boolean mayRewind() {
+        return true;
+    }
+
     @Override
     public void writeBody(ByteWriter out) {
         CommandFields.writeTicket(out, ticket);

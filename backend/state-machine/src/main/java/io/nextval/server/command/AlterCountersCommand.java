@@ -53,6 +53,12 @@ public record AlterCountersCommand(
         return handler.apply(this);
     }
 
+    /** A smaller skip moves back every counter that is still to be created. */
+    @Override
+    public boolean mayRewind() {
+        return setting == AlterCounters.Setting.NEW_COUNTERS_SKIP;
+    }
+
     @Override
     public void writeBody(ByteWriter out) {
         CommandFields.writeTicket(out, ticket);

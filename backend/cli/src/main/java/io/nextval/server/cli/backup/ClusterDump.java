@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.Grid;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
@@ -7,9 +8,9 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
-
 import java.io.IOException;
 import java.io.Writer;
 import java.sql.Connection;
@@ -18,7 +19,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -29,7 +32,8 @@ import java.util.Set;
  *
  * <p>The script sets no sequence. CREATE SEQUENCE says where it goes on, and fails if there is one
  * already; one that is at its end is brought there by drawing or skipping its last value. So no
- * load takes a sequence backwards, whatever is there.
+ * load takes a sequence backwards, whatever is there. {@link CounterDump} writes the counters of
+ * sequences with series or periods, which only move forward too.
  */
 public final class ClusterDump {
     private static final int NAMES_SHOWN_MAX = 5;
@@ -39,6 +43,7 @@ public final class ClusterDump {
     private final long margin;
     private final ChecksumWriter out;
     private final List<AccountPages.Source> withAccounts = new ArrayList<>();
+    private final Map<QualifiedName, SequenceDefinition> withCounters = new LinkedHashMap<>();
     private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Set<String> users = new HashSet<>();
     private final Set<String> schemas = new HashSet<>();
@@ -94,9 +99,7 @@ public final class ClusterDump {
             writeAll(unwritten("user", users));
             writeAll(newSchemas);
         }
-        // Behind the sequences: a key whose number is beyond what was written of its sequence is
-        // left out when it is loaded.
-        KeyPages.read(cluster, keys -> out.write(keys.toSql() + ";\n"));
+        writeKeysAndCounters();
         // After the keys, so that every key in the dump has its account there.
         AccountPages accounts = new AccountPages(cluster);
         for (AccountPages.Source source : withAccounts) {
@@ -116,6 +119,29 @@ public final class ClusterDump {
                         + DumpMarks.CHECKSUM
                         + checksum
                         + "\n");
+    }
+
+    /** After the sequences: a load leaves out a key whose number is beyond its sequence. */
+    private void writeKeysAndCounters() throws SQLException, IOException {
+        try (CounterDump counters = new CounterDump(cluster, margin, reason())) {
+            KeyPages.read(
+                    cluster,
+                    keys -> {
+                        boolean ofCounters = PackedKeys.isTagged(keys.packed());
+                        if (ofCounters && withCounters.containsKey(keys.name())) {
+                            counters.hold(keys);
+                        } else if (!ofCounters) {
+                            out.write(keys.toSql() + ";\n");
+                        }
+                    });
+            for (Map.Entry<QualifiedName, SequenceDefinition> sequence : withCounters.entrySet()) {
+                QualifiedName name = sequence.getKey();
+                if (counters.write(name, name, sequence.getValue(), out)) {
+                    noteCut(name);
+                }
+            }
+            counters.writeKeys(out);
+        }
     }
 
     private String reason() {
@@ -152,6 +178,26 @@ public final class ClusterDump {
                             + e,
                     e);
         }
+        sequences++;
+        if (definition.numbering().hasCounters()) {
+            out.write(create.toSql() + ";\n");
+            out.write(
+                    new AlterCounters(
+                                            create.name(),
+                                            AlterCounters.Setting.QUOTA,
+                                            CounterSettings.QUOTA_WHILE_LOADING)
+                                    .toSql()
+                            + ";\n");
+            out.write(sequence.item().more());
+            withCounters.put(create.name(), definition);
+        } else {
+            writePlain(sequence, create, definition);
+        }
+    }
+
+    private void writePlain(
+            DumpPages.Sequence sequence, CreateSequence create, SequenceDefinition definition)
+            throws IOException {
         Position position =
                 Position.of(definition, sequence.lastValue(), sequence.called(), margin);
         out.write(position.begin(create).toSql());
@@ -189,12 +235,15 @@ public final class ClusterDump {
         out.write(sequence.item().more());
         out.write(startAt(create, definition.start()).toSql());
         out.write(";\n");
-        sequences++;
         if (position.cut()) {
-            cuts++;
-            if (cut.size() < NAMES_SHOWN_MAX) {
-                cut.add(create.name().toSql());
-            }
+            noteCut(create.name());
+        }
+    }
+
+    private void noteCut(QualifiedName name) {
+        cuts++;
+        if (cut.size() < NAMES_SHOWN_MAX) {
+            cut.add(name.toSql());
         }
     }
 
@@ -214,8 +263,9 @@ public final class ClusterDump {
         long more = cuts - cut.size();
         return "The margin of "
                 + margin
-                + " covers all remaining values of these sequences, so they are"
-                + " exhausted in the dump: "
+                + " covers all remaining values of these sequences"
+                + (withCounters.isEmpty() ? "" : " or of some of their counters")
+                + ", so they are exhausted in the dump: "
                 + String.join(", ", cut)
                 + (more > 0 ? " and " + more + " more" : "")
                 + ". Widen their bounds, or choose a smaller --margin.";

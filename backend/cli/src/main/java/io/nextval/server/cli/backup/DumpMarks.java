@@ -2,9 +2,6 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first and the last line of a dump. The last has the SHA-256 of all lines before it. A dump
@@ -39,6 +37,10 @@ public final class DumpMarks {
             "An idempotency key that was first used after %s is unknown here, and would get a new"
                     + " number. Before clients resume, load such keys from the application's table"
                     + " with nextval reconcile: see docs/backup.md.";
+
+    /** What a restore or recovery adds if it has set NEW COUNTERS SKIP. */
+    public static final String NEW_COUNTERS =
+            "A series or period that was first used after %s is unknown here. So that it does not restart, every new counter now skips the margin, also those of future periods. Once the counters in use are set, end this with ALTER SEQUENCE name NEW COUNTERS SKIP 0. The column new_counters_skip of nextval.sequences shows the sequences: see docs/backup.md.";
 
     /** No mark is longer, in any encoding. */
     private static final int BYTES_MAX = 512;

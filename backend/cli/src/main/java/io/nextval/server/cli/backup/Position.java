@@ -3,7 +3,6 @@ package io.nextval.server.cli.backup;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.CreateSequence;
-
 import java.math.BigInteger;
 
 /**
@@ -60,6 +59,7 @@ public record Position(long value, boolean ended, boolean cut) {
                         said.cache(),
                         said.ordered(),
                         said.keepKeysSeconds(),
-                        said.accounts()));
+                        said.accounts(),
+                        said.numbering()));
     }
 }

@@ -2,14 +2,12 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.importing.script.Dialect;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs statements and console commands from text. It counts them, so that a person can be told how
@@ -34,6 +32,7 @@ public final class ScriptRun {
     private long failed;
     private boolean ended;
     private boolean advised;
+    private boolean countersSkip;
 
     /**
      * A run.
@@ -90,6 +89,13 @@ public final class ScriptRun {
                 session.output()
                         .printError(
                                 "NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+                if (countersSkip) {
+                    session.output()
+                            .printError(
+                                    "NOTICE:  "
+                                            + DumpMarks.NEW_COUNTERS.formatted(
+                                                    "this dump was taken"));
+                }
             }
             return more;
         }
@@ -165,6 +171,7 @@ public final class ScriptRun {
     }
 
     private void runOne(String sql, String where) throws IOException {
+        countersSkip |= sql.startsWith("ALTER SEQUENCE ") && sql.contains(" NEW COUNTERS SKIP ");
         boolean success;
         if (sql.startsWith("\\")) {
             MetaCommands.Outcome outcome = commands.run(sql, where);

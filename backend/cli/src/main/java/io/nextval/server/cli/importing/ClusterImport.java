@@ -1,7 +1,6 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.sql.QualifiedName;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -10,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Imports from another Nextval cluster: positions, all options, quotas, keys and accounts. */
+/**
+ * Imports from another Nextval cluster: positions, counters, all options, quotas, keys and
+ * accounts.
+ */
 final class ClusterImport {
     private ClusterImport() {}
 
@@ -21,18 +23,30 @@ final class ClusterImport {
             Connection source, List<Finding> findings, Connection target, ImportOptions options)
             throws SQLException {
         TargetCluster cluster = new TargetCluster(target);
-        ClusterRecords records = new ClusterRecords(source, findings, cluster.schema());
-        Map<QualifiedName, String> refusals;
-        try {
-            refusals =
-                    RecordCheck.refusals(
-                            records, target, name -> cluster.schema().equals(name.schema()));
+        try (ClusterRecords records = new ClusterRecords(source, findings, cluster.schema())) {
+            return run(records, findings, target, cluster, options);
         } catch (IOException e) {
-            throw new UncheckedIOException("unexpected I/O error while comparing two clusters", e);
+            throw new UncheckedIOException("cannot use a temporary file: " + e.getMessage(), e);
         }
+    }
+
+    private static List<Outcome> run(
+            ClusterRecords records,
+            List<Finding> findings,
+            Connection target,
+            TargetCluster cluster,
+            ImportOptions options)
+            throws SQLException, IOException {
+        Map<QualifiedName, CounterImport> counters = records.readCounters(options);
+        Map<QualifiedName, String> refusals =
+                new HashMap<>(
+                        RecordCheck.refusals(
+                                records, target, name -> cluster.schema().equals(name.schema())));
+        refusals.putAll(records.refusals());
         List<Outcome> outcomes =
                 Importer.write(
-                        findings, new Importer(cluster, options, records.definitions(), refusals));
+                        findings,
+                        new Importer(cluster, options, records.definitions(), refusals, counters));
         if (options.dryRun()) {
             return outcomes;
         }
@@ -40,7 +54,7 @@ final class ClusterImport {
         outcomes.forEach(
                 outcome ->
                         imported.put(new QualifiedName(cluster.schema(), outcome.name()), outcome));
-        outcomes.addAll(RecordCopy.copy(records, target, imported));
+        outcomes.addAll(RecordCopy.copy(records, target, imported, counters));
         try {
             for (String sql :
                     records.quotas(

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.AccountPages;
+import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyPages;
 import io.nextval.sql.QualifiedName;
@@ -9,8 +10,11 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AlterSequenceQuota;
-
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,14 +24,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What an import takes from another Nextval cluster besides the positions of its sequences. */
-final class ClusterRecords implements Records {
+final class ClusterRecords implements Records, AutoCloseable {
     private static final String REASON = "margin of an import from another cluster";
 
     /** A sequence there, and its name here. */
     private record Pair(
-            QualifiedName here, SourceSequence sequence, SequenceDefinition definition) {}
+            QualifiedName here, SourceSequence sequence, SequenceDefinition definition) {
+        boolean hasCounters() {
+            return definition.numbering().hasCounters();
+        }
+    }
 
     private final Connection source;
 
@@ -36,6 +45,11 @@ final class ClusterRecords implements Records {
 
     private final Map<String, SequenceDefinition> definitions = new HashMap<>();
     private boolean keysDenied;
+
+    /** A dump of the sequences that have counters, so that each reading finds the same. */
+    private @Nullable Path counterDump;
+
+    private final Map<QualifiedName, String> refusals = new HashMap<>();
 
     /**
      * @param schema where the sequences go
@@ -59,6 +73,82 @@ final class ClusterRecords implements Records {
         }
     }
 
+    /** Reads the counters of the source, and returns their imports by the names here. */
+    Map<QualifiedName, CounterImport> readCounters(ImportOptions options)
+            throws SQLException, IOException {
+        Map<QualifiedName, Pair> withCounters = new LinkedHashMap<>(pairs);
+        withCounters.values().removeIf(pair -> !pair.hasCounters());
+        Map<QualifiedName, CounterImport> imports = new HashMap<>();
+        if (withCounters.isEmpty()) {
+            return imports;
+        }
+        Path file = Files.createTempFile("nextval-counters-", ".sql");
+        file.toFile().deleteOnExit();
+        counterDump = file;
+        String problem = "it was dropped in the source during the import";
+        try {
+            dumpCounters(withCounters, file);
+        } catch (SQLException e) {
+            if (!SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                throw e;
+            }
+            problem = "only a superuser of the source can read its counters";
+        }
+        Map<QualifiedName, DumpedCounters> dumped =
+                new DumpRecords(file, StandardCharsets.UTF_8).counters(name -> true);
+        for (Pair pair : withCounters.values()) {
+            DumpedCounters counters = dumped.get(pair.here());
+            if (counters == null) {
+                refusals.put(pair.here(), problem);
+            } else {
+                imports.put(
+                        pair.here(),
+                        new CounterImport(
+                                pair.sequence().source(),
+                                pair.here(),
+                                pair.definition(),
+                                counters,
+                                options));
+            }
+        }
+        return imports;
+    }
+
+    private void dumpCounters(Map<QualifiedName, Pair> sequences, Path file)
+            throws SQLException, IOException {
+        try (CounterDump dump = new CounterDump(source, 0, REASON);
+                Writer out = Files.newBufferedWriter(file)) {
+            KeyPages.read(
+                    source,
+                    keys -> {
+                        Pair pair = sequences.get(keys.name());
+                        if (pair != null) {
+                            dump.hold(new AddKeys(pair.here(), keys.packed()));
+                        }
+                    });
+            for (Map.Entry<QualifiedName, Pair> entry : sequences.entrySet()) {
+                dump.write(
+                        entry.getKey(),
+                        entry.getValue().here(),
+                        entry.getValue().definition(),
+                        out);
+            }
+            dump.writeKeys(out);
+        }
+    }
+
+    /** Why {@link #readCounters} could not read sequences, by their names here. */
+    Map<QualifiedName, String> refusals() {
+        return refusals;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (counterDump != null) {
+            Files.deleteIfExists(counterDump);
+        }
+    }
+
     /** All options of the sequences, by {@link Finding#source}. */
     Map<String, SequenceDefinition> definitions() {
         return definitions;
@@ -76,7 +166,7 @@ final class ClusterRecords implements Records {
                     source,
                     keys -> {
                         Pair pair = pairs.get(keys.name());
-                        if (pair != null && wanted.test(pair.here())) {
+                        if (pair != null && !pair.hasCounters() && wanted.test(pair.here())) {
                             to.keys(new AddKeys(pair.here(), keys.packed()));
                         }
                     });
@@ -86,11 +176,14 @@ final class ClusterRecords implements Records {
             }
             keysDenied = true;
         }
+        if (counterDump != null) {
+            new DumpRecords(counterDump, StandardCharsets.UTF_8).read(wanted, to);
+        }
         AccountPages accounts = new AccountPages(source);
         for (Map.Entry<QualifiedName, Pair> entry : pairs.entrySet()) {
             Pair pair = entry.getValue();
             SourceSequence sequence = pair.sequence();
-            if (pair.definition().accounts() && wanted.test(pair.here())) {
+            if (pair.definition().accounts() && !pair.hasCounters() && wanted.test(pair.here())) {
                 Long next =
                         sequence.isPast(sequence.next())
                                 ? null

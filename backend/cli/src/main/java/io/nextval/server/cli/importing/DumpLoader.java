@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.Parser;
@@ -8,15 +9,14 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.CreateUser;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Statement;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -35,6 +35,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads what {@code nextval dump} wrote into a cluster that may be in use. What is missing is made
@@ -63,6 +64,9 @@ public final class DumpLoader implements AutoCloseable {
 
     /** Why sequences that are here must be left alone. */
     private Map<QualifiedName, String> refusals = Map.of();
+
+    private Map<QualifiedName, DumpedCounters> counters = Map.of();
+    private final Map<QualifiedName, CounterImport> counterImports = new ConcurrentHashMap<>();
 
     private volatile boolean lost;
 
@@ -96,14 +100,16 @@ public final class DumpLoader implements AutoCloseable {
             ImportOptions options)
             throws IOException, SQLException {
         try (DumpLoader loader = new DumpLoader(cluster, schemas, reading, options)) {
-            Records records = new DumpRecords(dump, encoding);
+            DumpRecords records = new DumpRecords(dump, encoding);
+            loader.counters = records.counters(loader::isWanted);
             Connection first = loader.connections.get(0);
             loader.refusals = RecordCheck.refusals(records, first, loader::isWanted);
             try (BufferedReader text = TextFile.open(dump, encoding)) {
                 loader.read(text);
             }
             if (!options.dryRun() && !loader.lost) {
-                loader.outcomes.addAll(RecordCopy.copy(records, first, loader.imported));
+                loader.outcomes.addAll(
+                        RecordCopy.copy(records, first, loader.imported, loader.counterImports));
             }
             return loader.outcomes;
         }
@@ -158,9 +164,11 @@ public final class DumpLoader implements AutoCloseable {
             }
         } else if (statement instanceof GrantMonitor) {
             run("members of " + GrantMonitor.ROLE, GrantMonitor.ROLE, sql);
-        } else if (statement instanceof AddKeys || statement instanceof AddAccounts) {
+        } else if (statement instanceof AddKeys
+                || statement instanceof AddAccounts
+                || statement instanceof AdvanceCounters) {
             bringSequence();
-        } else if (sequence != null) {
+        } else if (sequence != null && !(statement instanceof AlterCounters)) {
             sequence.add(statement, sql);
         }
     }
@@ -189,14 +197,26 @@ public final class DumpLoader implements AutoCloseable {
         if (lost) {
             return next.outcome(options.margin(), Outcome.Kind.NOT_TRIED, "");
         }
-        String refusal = refusals.get(next.qualifiedName());
-        if (refusal != null) {
-            return next.outcome(options.margin(), Outcome.Kind.FAILED, refusal);
-        }
+        QualifiedName name = next.qualifiedName();
         Connection cluster = idle.remove();
         try {
-            Outcome outcome = next.bring(cluster, options);
-            imported.put(next.qualifiedName(), outcome);
+            String refusal = refusals.get(name);
+            if (refusal != null) {
+                String cause =
+                        NumberingConflict.between(Definitions.of(cluster, name), next.definition());
+                return next.outcome(
+                        options.margin(), Outcome.Kind.FAILED, cause == null ? refusal : cause);
+            }
+            DumpedCounters dumped = counters.get(name);
+            Outcome outcome;
+            if (dumped == null) {
+                outcome = next.bring(cluster, options);
+            } else {
+                CounterImport counterImport = next.counterImport(dumped, options);
+                counterImports.put(name, counterImport);
+                outcome = next.bring(cluster, counterImport);
+            }
+            imported.put(name, outcome);
             return outcome;
         } catch (SQLException e) {
             return next.outcome(options.margin(), Outcome.Kind.FAILED, reason(e));

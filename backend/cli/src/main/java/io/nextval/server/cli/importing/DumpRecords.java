@@ -5,19 +5,42 @@ import io.nextval.server.text.TextFile;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.Statement;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** The keys and accounts in a dump of Nextval. */
+/** The keys, accounts and counters in a dump of Nextval. */
 record DumpRecords(Path dump, @Nullable Charset encoding) implements Records {
+    /** The positions and settings of the wanted sequences that have counters. */
+    Map<QualifiedName, DumpedCounters> counters(Predicate<QualifiedName> wanted)
+            throws IOException {
+        Map<QualifiedName, DumpedCounters> all = new HashMap<>();
+        try (BufferedReader text = TextFile.open(dump, encoding)) {
+            StatementReader statements = new StatementReader(text);
+            for (String sql = statements.next(); sql != null; sql = statements.next()) {
+                Statement statement =
+                        sql.contains(" COUNTERS ") || sql.contains(" CLOSE BEFORE ")
+                                ? DumpLoader.parse(sql, statements)
+                                : null;
+                if (statement instanceof AdvanceCounters advance && wanted.test(advance.name())) {
+                    all.computeIfAbsent(advance.name(), name -> new DumpedCounters()).add(advance);
+                } else if (statement instanceof AlterCounters alter && wanted.test(alter.name())) {
+                    all.computeIfAbsent(alter.name(), name -> new DumpedCounters()).add(alter);
+                }
+            }
+        }
+        return all;
+    }
+
     @Override
     public void read(Predicate<QualifiedName> wanted, Sink to) throws SQLException, IOException {
         try (BufferedReader text = TextFile.open(dump, encoding)) {

@@ -10,12 +10,12 @@ import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
-
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A sequence of a dump, with the statements about it. The last of them gives it the START that it
@@ -75,7 +75,14 @@ final class DumpedSequence {
         }
         SourceSequence source = source(position);
         ImportOptions asItIs = new ImportOptions(0, 1, options.dryRun());
-        Outcome outcome = new Importer(target, asItIs).existing(source, source.next(), place);
+        Outcome outcome =
+                new Importer(
+                                target,
+                                asItIs,
+                                Map.of(source.source(), definition),
+                                Map.of(),
+                                Map.of())
+                        .existing(source, source.next(), place);
         if (outcome.kind() != Outcome.Kind.FAILED && !options.dryRun()) {
             drawLast(target, position);
             if (place.start() == position.value() && position.value() != start) {
@@ -83,6 +90,24 @@ final class DumpedSequence {
             }
         }
         return outcome;
+    }
+
+    SequenceDefinition definition() {
+        return definition;
+    }
+
+    CounterImport counterImport(DumpedCounters counters, ImportOptions options) {
+        return new CounterImport(
+                "sequence " + schema() + "." + name(),
+                qualifiedName(),
+                definition,
+                counters,
+                options);
+    }
+
+    /** Brings it if it has counters; its own position is unused then. */
+    Outcome bring(Connection cluster, CounterImport counters) throws SQLException {
+        return counters.bring(cluster, create.toSql(), more);
     }
 
     /** What became of it. */

@@ -4,7 +4,6 @@ import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
-
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -13,6 +12,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings sequences of a source into the cluster. The source is read to its end before anything is
@@ -33,21 +34,25 @@ public final class Importer {
     private final ImportOptions options;
     private final Map<String, SequenceDefinition> originals;
     private final Map<QualifiedName, String> refusals;
+    private final Map<QualifiedName, CounterImport> counters;
     private boolean lost;
 
     Importer(TargetCluster cluster, ImportOptions options) {
-        this(cluster, options, Map.of(), Map.of());
+        this(cluster, options, Map.of(), Map.of(), Map.of());
     }
 
     /**
      * @param originals all options of a Nextval source's sequences, by {@link Finding#source}
      * @param refusals why sequences that are here must be left alone
+     * @param counters the imports of those that have counters, by their names here
      */
     Importer(
             TargetCluster cluster,
             ImportOptions options,
             Map<String, SequenceDefinition> originals,
-            Map<QualifiedName, String> refusals) {
+            Map<QualifiedName, String> refusals,
+            Map<QualifiedName, CounterImport> counters) {
+        this.counters = counters;
         this.originals = originals;
         this.refusals = refusals;
         this.cluster = cluster;
@@ -90,6 +95,12 @@ public final class Importer {
             throws SQLException {
         List<Finding> findings = new FileSource(dump, reading).read(schemas);
         return write(findings, new TargetCluster(target), options);
+    }
+
+    /** Whether the import has left NEW COUNTERS SKIP in effect for a sequence. */
+    public static boolean skipsInNewCounters(List<Outcome> outcomes) {
+        return outcomes.stream()
+                .anyMatch(outcome -> outcome.detail().contains(CounterImport.SKIP_REMARK));
     }
 
     /** Writes what was found; an error is an outcome. */
@@ -150,10 +161,18 @@ public final class Importer {
 
     private Outcome bring(SourceSequence sequence) throws SQLException {
         BigInteger target = sequence.target(options.margin());
+        QualifiedName name = new QualifiedName(cluster.schema(), sequence.name());
+        String refusal = refusals.get(name);
+        CounterImport counterImport = counters.get(name);
+        if (refusal == null && counterImport != null) {
+            return cluster.bring(counterImport, sequence, originals.get(sequence.source()));
+        }
         Place place = cluster.place(sequence.name());
-        String refusal = refusals.get(new QualifiedName(cluster.schema(), sequence.name()));
         if (refusal != null) {
-            return Outcome.failed(sequence, place, refusal);
+            return Outcome.failed(
+                    sequence,
+                    place,
+                    Objects.requireNonNullElse(numberingConflict(sequence), refusal));
         } else if (place == null) {
             String problem = problem(sequence, target);
             if (!problem.isEmpty()) {
@@ -182,7 +201,10 @@ public final class Importer {
 
     /** Moves one on that is here, if it is behind the target. */
     Outcome existing(SourceSequence sequence, BigInteger target, Place before) throws SQLException {
-        if (!sequence.increment().equals(BigInteger.valueOf(before.increment()))) {
+        String conflict = numberingConflict(sequence);
+        if (conflict != null) {
+            return Outcome.failed(sequence, before, conflict);
+        } else if (!sequence.increment().equals(BigInteger.valueOf(before.increment()))) {
             return Outcome.failed(
                     sequence,
                     before,
@@ -223,6 +245,11 @@ public final class Importer {
             after = now;
         }
         return Outcome.of(sequence, before, after.next(), Outcome.Kind.MOVED_ON, "");
+    }
+
+    private @Nullable String numberingConflict(SourceSequence sequence) throws SQLException {
+        return NumberingConflict.between(
+                cluster.definition(sequence.name()), originals.get(sequence.source()));
     }
 
     /** A sequence is made with its next value for START, so that nobody can draw one before it. */

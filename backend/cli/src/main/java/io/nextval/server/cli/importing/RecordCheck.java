@@ -3,19 +3,16 @@ package io.nextval.server.cli.importing;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyIndex;
+import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.PackedKeys;
-import io.nextval.server.state.KeyId;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -25,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether {@link Records} can be added to the sequences that a cluster has already, and
@@ -90,19 +88,24 @@ final class RecordCheck implements Records.Sink {
         if (here == null || index == null) {
             return;
         }
-        for (ByteBuffer packed = PackedKeys.read(keys.packed()); packed.hasRemaining(); ) {
-            Long had = index.numberOf(new KeyId(packed.getLong(), packed.getLong()));
-            long number = packed.getLong();
-            packed.getInt();
-            if (had != null && had != number) {
+        for (PackedKey key : PackedKey.unpack(keys.packed())) {
+            PackedKey had = index.find(key.hash());
+            long number = key.number();
+            if (had != null && had.number() != number) {
                 note(
                         name,
                         "conflict: the key of number "
                                 + number
                                 + " has number "
-                                + had
+                                + had.number()
                                 + " in the cluster");
-            } else if (had == null && !here.cycle() && index.hasNumber(number)) {
+            } else if (had != null && had.day() != key.day()) {
+                note(
+                        name,
+                        "conflict: the key of number "
+                                + number
+                                + " has another date in the cluster");
+            } else if (had == null && !here.cycle() && index.hasNumberOf(key)) {
                 note(name, "conflict: number " + number + " has another key in the cluster");
             }
         }
@@ -138,9 +141,8 @@ final class RecordCheck implements Records.Sink {
             return;
         }
         try (java.sql.Statement statement = cluster.createStatement()) {
-            for (String packed :
-                    new AccountBatch(true, AccountBatch.unpack(accounts.packed()).entries())
-                            .pack()) {
+            AccountBatch batch = AccountBatch.unpack(accounts.packed());
+            for (String packed : new AccountBatch(true, batch.counter(), batch.entries()).pack()) {
                 statement.execute(new AddAccounts(name, packed).toSql());
             }
         } catch (SQLException e) {
@@ -151,7 +153,13 @@ final class RecordCheck implements Records.Sink {
                     .contains(String.valueOf(e.getSQLState()))) {
                 throw e;
             }
-            note(name, SqlErrorDetail.of(e).message());
+            CounterChoice counter = AccountBatch.unpack(accounts.packed()).counter();
+            note(
+                    name,
+                    SqlErrorDetail.of(e).message()
+                            + (counter.series().isEmpty()
+                                    ? ""
+                                    : " (series " + LogText.quoted(counter.series()) + ")"));
         }
     }
 }

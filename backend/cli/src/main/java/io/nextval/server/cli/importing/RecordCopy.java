@@ -1,11 +1,12 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
-
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -30,9 +31,13 @@ final class RecordCopy implements Records.Sink {
      * Copies the records, and returns an outcome for each failure.
      *
      * @param imported what became of the sequences, by their qualified names here
+     * @param counters those with counters, which are finished unless their records failed
      */
     static List<Outcome> copy(
-            Records records, Connection cluster, Map<QualifiedName, Outcome> imported) {
+            Records records,
+            Connection cluster,
+            Map<QualifiedName, Outcome> imported,
+            Map<QualifiedName, CounterImport> counters) {
         RecordCopy copy = new RecordCopy(cluster);
         List<Outcome> outcomes = new ArrayList<>();
         try {
@@ -49,6 +54,11 @@ final class RecordCopy implements Records.Sink {
                                     Outcome.Kind.MOVED_ON,
                                     Outcome.Kind.LEFT_ALONE));
             records.read(name -> here.contains(name) && !copy.failures.containsKey(name), copy);
+            for (Map.Entry<QualifiedName, CounterImport> each : counters.entrySet()) {
+                if (here.contains(each.getKey()) && !copy.failures.containsKey(each.getKey())) {
+                    each.getValue().finish(cluster);
+                }
+            }
         } catch (SQLException | IOException e) {
             outcomes.add(
                     failed("keys and accounts", "", e.getMessage() + "; run the import again"));
@@ -77,15 +87,22 @@ final class RecordCopy implements Records.Sink {
 
     @Override
     public void keys(AddKeys keys) throws SQLException {
-        add(keys.name(), keys.toSql());
+        add(keys.name(), keys.toSql(), false);
     }
 
     @Override
     public void accounts(AddAccounts accounts) throws SQLException {
-        add(accounts.name(), accounts.toSql());
+        CounterChoice counter = AccountBatch.unpack(accounts.packed()).counter();
+        add(accounts.name(), accounts.toSql(), counter.hasOwnDate());
     }
 
-    private void add(QualifiedName name, String sql) throws SQLException {
+    /**
+     * Runs a statement, and notes its failure.
+     *
+     * @param mayBeClosed whether it is about a counter that {@link CounterImport} may have left
+     *     out, and reported, because the cluster has closed its period
+     */
+    private void add(QualifiedName name, String sql, boolean mayBeClosed) throws SQLException {
         try (java.sql.Statement statement = cluster.createStatement()) {
             statement.execute(sql);
             SQLWarning warning = statement.getWarnings();
@@ -97,7 +114,9 @@ final class RecordCopy implements Records.Sink {
             if (state.startsWith("08") || state.equals(SqlState.NO_ANSWER)) {
                 throw e; // each further statement would wait for the whole retry timeout
             }
-            failures.put(name, SourceReader.reason(e) + " (" + state + ")");
+            if (!mayBeClosed || !state.equals(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE)) {
+                failures.put(name, SourceReader.reason(e) + " (" + state + ")");
+            }
         }
     }
 }

@@ -2,17 +2,17 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.sql.Interval;
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster: reads, makes and moves on the sequences of one schema. */
 final class TargetCluster {
@@ -96,21 +96,41 @@ final class TargetCluster {
             int cache,
             @Nullable SequenceDefinition original)
             throws SQLException {
-        execute(
-                "CREATE SEQUENCE "
-                        + quoted(sequence.name())
-                        + " AS "
-                        + sequence.type()
-                        + " INCREMENT BY "
-                        + sequence.increment()
-                        + " MINVALUE "
-                        + sequence.minimum().max(LEAST)
-                        + " MAXVALUE "
-                        + sequence.maximum().min(GREATEST)
-                        + " START WITH "
-                        + start
-                        + (sequence.cycle() ? " CYCLE" : "")
-                        + moreOptions(cache, original));
+        execute(creation(sequence, start, cache, original));
+    }
+
+    /** Imports a sequence of another cluster that has counters; it keeps its START. */
+    Outcome bring(
+            CounterImport counters, SourceSequence sequence, @Nullable SequenceDefinition original)
+            throws SQLException {
+        return counters.bring(
+                connection, creation(sequence, sequence.start(), 0, original), List.of());
+    }
+
+    /** All options of a sequence; null if there is none. */
+    @Nullable SequenceDefinition definition(String name) throws SQLException {
+        return Definitions.of(connection, new QualifiedName(schema, name));
+    }
+
+    private String creation(
+            SourceSequence sequence,
+            BigInteger start,
+            int cache,
+            @Nullable SequenceDefinition original) {
+        return "CREATE SEQUENCE "
+                + quoted(sequence.name())
+                + " AS "
+                + sequence.type()
+                + " INCREMENT BY "
+                + sequence.increment()
+                + " MINVALUE "
+                + sequence.minimum().max(LEAST)
+                + " MAXVALUE "
+                + sequence.maximum().min(GREATEST)
+                + " START WITH "
+                + start
+                + (sequence.cycle() ? " CYCLE" : "")
+                + moreOptions(cache, original);
     }
 
     private static String moreOptions(int cache, @Nullable SequenceDefinition original) {
@@ -118,7 +138,7 @@ final class TargetCluster {
             return cache > 1 ? " CACHE " + cache : "";
         }
         String caching =
-                cache == 0 || original.accounts()
+                cache == 0 || original.accounts() || !original.numbering().isNone()
                         ? " CACHE "
                                 + original.cache()
                                 + (original.ordered() ? " ORDER" : " NOORDER")
@@ -127,7 +147,8 @@ final class TargetCluster {
                 + (original.keepKeysSeconds() == SequenceDefinition.KEEP_KEYS_SECONDS
                         ? ""
                         : " KEEP KEYS '" + Interval.text(original.keepKeysSeconds()) + "'")
-                + (original.accounts() ? " WITH ACCOUNTS" : "");
+                + (original.accounts() ? " WITH ACCOUNTS" : "")
+                + NumberingOptions.of(original.numbering()).toSql();
     }
 
     /**
@@ -143,7 +164,7 @@ final class TargetCluster {
      * skipped range; without accounts they are drawn, which every version and USAGE alone allow.
      */
     void skip(String name, Place from, BigInteger target) throws SQLException {
-        SequenceDefinition definition = Definitions.of(connection, new QualifiedName(schema, name));
+        SequenceDefinition definition = definition(name);
         BigInteger count = from.drawsTo(target);
         if (definition == null || !definition.accounts()) {
             draw(name, count.longValueExact());

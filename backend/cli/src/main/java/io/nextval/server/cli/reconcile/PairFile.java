@@ -4,13 +4,10 @@ import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.monitoring.instruments.LogText;
-
-import org.jspecify.annotations.Nullable;
-
+import io.nextval.sql.Numbering;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads (key, number) pairs from CSV, as databases export it and spreadsheets save it: separated by
@@ -43,6 +41,7 @@ public final class PairFile {
     private final String name;
     private final @Nullable String keyColumn;
     private final @Nullable String numberColumn;
+    private final CounterColumns counters;
     private final List<Pair> pairs = new ArrayList<>();
     private final Set<String> thousands = new HashSet<>();
     private final Map<String, Long> ambiguousLines = new HashMap<>();
@@ -58,9 +57,40 @@ public final class PairFile {
      * @param numberColumn likewise
      */
     public PairFile(String name, @Nullable String keyColumn, @Nullable String numberColumn) {
+        this(name, keyColumn, numberColumn, new CounterColumns(null, null, null));
+    }
+
+    /** The same with the columns that select counters. */
+    public PairFile(
+            String name,
+            @Nullable String keyColumn,
+            @Nullable String numberColumn,
+            CounterColumns counters) {
         this.name = name;
         this.keyColumn = keyColumn;
-        this.numberColumn = numberColumn;
+        this.numberColumn = counters.codeColumn() == null ? numberColumn : counters.codeColumn();
+        this.counters = counters;
+    }
+
+    /**
+     * Completes the pairs that were read with their series and dates, and the numbers of their
+     * texts.
+     *
+     * @throws StartupException naming the line, if a column is missing or a cell is invalid
+     */
+    public List<Pair> resolve(Numbering numbering) {
+        String problem = counters.problem(numbering);
+        if (problem != null) {
+            throw wrong(linesBefore + 1, problem);
+        }
+        for (int i = 0; i < pairs.size(); i++) {
+            try {
+                pairs.set(i, counters.resolve(pairs.get(i), i, numbering));
+            } catch (CounterColumns.BadCell e) {
+                throw wrong(pairs.get(i).line(), String.valueOf(e.getMessage()));
+            }
+        }
+        return pairs;
     }
 
     /** How many rows had a key and no number yet. */
@@ -156,8 +186,11 @@ public final class PairFile {
         } else if (cells.get(numberAt).isBlank()) {
             withoutNumber++;
         } else {
+            String key = key(cells.get(keyAt), line);
+            String number = cells.get(numberAt);
             pairs.add(
-                    new Pair(key(cells.get(keyAt), line), number(cells.get(numberAt), line), line));
+                    new Pair(key, counters.codeColumn() == null ? number(number, line) : 0, line));
+            counters.take(cells, number);
         }
     }
 
@@ -166,6 +199,7 @@ public final class PairFile {
         width = first.size();
         keyAt = column(first, keyColumn, "key", line);
         numberAt = column(first, numberColumn, "number", line);
+        counters.choose((said, usual) -> column(first, said, usual, line));
         boolean named = isName(first, keyColumn, keyAt) || isName(first, numberColumn, numberAt);
         boolean digits =
                 first.stream()
@@ -239,7 +273,7 @@ public final class PairFile {
                                     + cell
                                     + "; export it again, with all digits"
                             : LogText.quoted(cell)
-                                    + " is not a 64-bit integer; check --number-column");
+                                    + " is not a 64-bit integer; check --number-column, or use --code-column for formatted numbers");
         }
         String proven = Cells.thousandsSeparator(cell);
         String ambiguous = Cells.ambiguousSeparator(cell);

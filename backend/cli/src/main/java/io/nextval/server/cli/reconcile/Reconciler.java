@@ -1,40 +1,62 @@
 package io.nextval.server.cli.reconcile;
 
 import io.nextval.jdbc.SqlErrorDetail;
+import io.nextval.server.cli.backup.CounterPages;
+import io.nextval.server.cli.backup.CounterPositions;
+import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.server.cli.backup.KeyIndex;
+import io.nextval.server.cli.backup.PackedKey;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
-import io.nextval.server.command.CommandLimits;
-import io.nextval.server.command.PackedKeys;
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.monitoring.instruments.LogText;
-import io.nextval.server.state.KeyId;
+import io.nextval.server.state.CounterKeys;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
-
+import io.nextval.sql.statement.AdvanceCounters;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a sequence the keys of numbers that it has skipped or issued. All pairs are compared with
- * each other and with the cluster before the first is written.
+ * each other and with the cluster before the first is written. A sequence without counters is
+ * treated as one counter.
  */
 public final class Reconciler {
+    private static final int KEYS_AT_ONCE = 6_000;
 
     private final Connection cluster;
     private final QualifiedName name;
     private final SequenceDefinition definition;
-    private final List<Pair> pairs = new ArrayList<>();
+    private final Numbering numbering;
+
+    /** The pairs of each counter, in the order of the sequence. */
+    private final Map<CounterChoice, List<Pair>> pairs = new LinkedHashMap<>();
+
+    /** Counters that a restore did not know, at the end of the margin that they skip. */
+    private final List<AdvanceCounters.Position> newCounters = new ArrayList<>();
+
+    /** Counters that CLOSE has freed; they take keys, but no accounts. */
+    private final Set<CounterChoice> freed = new HashSet<>();
+
     private final List<Pair> unknown = new ArrayList<>();
     private final List<String> conflicts = new ArrayList<>();
 
@@ -45,35 +67,85 @@ public final class Reconciler {
         this.cluster = cluster;
         this.name = name;
         this.definition = definition;
+        this.numbering = definition.numbering();
     }
 
     /** The conflicts, in words; if there are none, {@link #load} may follow. Changes nothing. */
     public List<String> check(List<Pair> all) throws SQLException, IOException {
         Comparator<Pair> ascending = Comparator.comparingLong(Pair::number);
-        Map<String, Pair> byKey = new HashMap<>();
+        Map<String, Map<String, Pair>> bySeriesAndKey = new HashMap<>();
         for (Pair pair :
                 all.stream()
                         .sorted(definition.increment() > 0 ? ascending : ascending.reversed())
                         .toList()) {
-            Pair sameKey = byKey.putIfAbsent(pair.key(), pair);
-            Pair before = pairs.isEmpty() ? null : pairs.get(pairs.size() - 1);
-            if (sameKey != null && sameKey.number() != pair.number()) {
+            Pair sameKey =
+                    bySeriesAndKey
+                            .computeIfAbsent(pair.series(), series -> new HashMap<>())
+                            .putIfAbsent(pair.key(), pair);
+            if (sameKey == null) {
+                add(pair);
+            } else if (sameKey.number() != pair.number()) {
                 conflict(
                         pair,
                         "line " + sameKey.line() + " gives the key number " + sameKey.number());
-            } else if (sameKey == null && before != null && before.number() == pair.number()) {
-                conflict(pair, "line " + before.line() + " gives the number another key");
-            } else if (sameKey == null) {
-                pairs.add(pair);
+            } else if (!isSameText(pair, sameKey.day())) {
+                conflict(
+                        pair,
+                        "line "
+                                + sameKey.line()
+                                + " gives the key the date "
+                                + Days.text(sameKey.day()));
             }
         }
         checkKeys();
         checkStart();
-        checkPosition();
+        if (numbering.hasCounters()) {
+            checkCounters();
+        } else {
+            checkPosition();
+        }
         if (conflicts.isEmpty() && definition.accounts()) {
             checkAccounts();
         }
         return conflicts;
+    }
+
+    private void add(Pair pair) {
+        List<Pair> ofCounter =
+                pairs.computeIfAbsent(counterOf(pair), counter -> new ArrayList<>(1));
+        if (!ofCounter.isEmpty() && last(ofCounter).number() == pair.number()) {
+            conflict(pair, "line " + last(ofCounter).line() + " gives the number another key");
+        } else {
+            ofCounter.add(pair);
+        }
+    }
+
+    private static Pair last(List<Pair> some) {
+        return some.get(some.size() - 1);
+    }
+
+    private CounterChoice counterOf(Pair pair) {
+        return new CounterChoice(
+                pair.series(), CounterPositions.dayOfCounter(numbering, pair.day()));
+    }
+
+    /** Whether another date selects the pair's counter too, and prints its number alike. */
+    private boolean isSameText(Pair pair, int day) {
+        return day == pair.day()
+                || (numbering.periodStart(day) == numbering.periodStart(pair.day())
+                        && Objects.equals(code(pair, day), code(pair, pair.day())));
+    }
+
+    private @Nullable String code(Pair pair, int day) {
+        return numbering.codeIfKnown(pair.series(), numbering.periodStart(day), day, pair.number());
+    }
+
+    private PackedKey keyOf(Pair pair) {
+        long tag =
+                numbering.hasCounters()
+                        ? CounterKeys.tag(CounterKeys.key(pair.series(), Days.NONE), pair.day())
+                        : 0;
+        return new PackedKey(CounterKeys.keyId(pair.series(), pair.key()), pair.number(), tag);
     }
 
     private void conflict(Pair pair, String why) {
@@ -89,15 +161,26 @@ public final class Reconciler {
     }
 
     private void checkKeys() throws SQLException, IOException {
-        KeyIndex known = KeyIndex.of(cluster, name::equals).getOrDefault(name, new KeyIndex());
-        for (Pair pair : pairs) {
-            Long number = known.numberOf(KeyId.hash(pair.key()));
-            if (number != null && number != pair.number()) {
-                conflict(pair, "the key already has number " + number + " in the cluster");
-            } else if (number == null && !definition.cycle() && known.hasNumber(pair.number())) {
-                conflict(pair, "the number already has another key in the cluster");
-            } else if (number == null) {
-                unknown.add(pair);
+        KeyIndex known =
+                KeyIndex.of(cluster, name::equals).getOrDefault(name, new KeyIndex(numbering));
+        for (List<Pair> ofCounter : pairs.values()) {
+            for (Pair pair : ofCounter) {
+                PackedKey key = keyOf(pair);
+                PackedKey had = known.find(key.hash());
+                if (had != null && had.number() != pair.number()) {
+                    conflict(
+                            pair, "the key already has number " + had.number() + " in the cluster");
+                } else if (had != null && !isSameText(pair, had.day())) {
+                    conflict(
+                            pair,
+                            "the key already has the date "
+                                    + Days.text(had.day())
+                                    + " in the cluster");
+                } else if (had == null && !definition.cycle() && known.hasNumberOf(key)) {
+                    conflict(pair, "the number already has another key in the cluster");
+                } else if (had == null) {
+                    unknown.add(pair);
+                }
             }
         }
     }
@@ -115,48 +198,118 @@ public final class Reconciler {
                                 + "; if the number is right, first run ALTER SEQUENCE "
                                 + name.toSql()
                                 + " START WITH "
-                                + pairs.get(0).number());
+                                + Objects.requireNonNull(pairs.get(counterOf(pair)))
+                                        .get(0)
+                                        .number());
             }
         }
     }
 
     private void checkPosition() throws SQLException {
-        long furthest = pairs.get(pairs.size() - 1).number();
+        Pair furthest = last(Objects.requireNonNull(pairs.get(CounterChoice.NONE)));
         try (java.sql.Statement statement = cluster.createStatement();
                 ResultSet row =
                         statement.executeQuery(
                                 "SELECT last_value, is_called FROM " + name.toSql())) {
             row.next();
-            int order =
-                    Long.compare(furthest, row.getLong(1)) * Long.signum(definition.increment());
-            if (!definition.cycle() && (order > 0 || (order == 0 && !row.getBoolean(2)))) {
-                conflict(
-                        pairs.get(pairs.size() - 1),
-                        "the sequence would issue this number again; if it is right, first run SELECT advance('"
-                                + name.toSql().replace("'", "''")
-                                + "', "
-                                + furthest
-                                + ")");
+            if (!definition.cycle() && isAhead(furthest, row.getLong(1), row.getBoolean(2))) {
+                conflictAhead(furthest);
             }
         }
     }
 
-    private void checkAccounts() throws SQLException {
-        for (String packed : accounts(true)) {
-            try {
-                execute(new AddAccounts(name, packed).toSql());
-            } catch (SQLException e) {
-                if (!SqlState.UNIQUE_VIOLATION.equals(e.getSQLState())) {
-                    throw e;
+    private boolean isAhead(Pair pair, long lastValue, boolean called) {
+        int order = Long.compare(pair.number(), lastValue) * Long.signum(definition.increment());
+        return order > 0 || (order == 0 && !called);
+    }
+
+    private void conflictAhead(Pair pair) {
+        conflict(
+                pair,
+                "the sequence would issue this number again; if it is right, first run SELECT advance("
+                        + literal(name.toSql())
+                        + ", "
+                        + pair.number()
+                        + (pair.series().isEmpty()
+                                ? ""
+                                : ", series => "
+                                        + literal(pair.series()).replaceAll("\\p{Cntrl}", " "))
+                        + (pair.day() == Days.NONE
+                                ? ""
+                                : ", on_date => " + literal(Days.text(pair.day())))
+                        + ")");
+    }
+
+    private static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    private void checkCounters() throws SQLException {
+        Map<CounterChoice, AdvanceCounters.Position> positions = new HashMap<>();
+        CounterPages pages = new CounterPages(cluster, name, false);
+        while (pages.hasNext()) {
+            for (CounterPages.Counter counter : pages.next()) {
+                CounterChoice choice = AdvanceCountersCommand.choice(counter.position());
+                if (pairs.containsKey(choice)) {
+                    positions.put(choice, counter.position());
                 }
-                conflicts.add(SqlErrorDetail.of(e).message().replaceAll("\\p{Cntrl}", " "));
+            }
+        }
+        pairs.forEach(
+                (counter, ofCounter) ->
+                        checkCounter(
+                                counter,
+                                last(ofCounter),
+                                positions.get(counter),
+                                pages.settings()));
+    }
+
+    private void checkCounter(
+            CounterChoice counter,
+            Pair furthest,
+            AdvanceCounters.@Nullable Position stored,
+            CounterSettings settings) {
+        boolean closed = settings.isPeriodClosed(numbering, counter.day());
+        AdvanceCounters.Position position =
+                stored != null
+                        ? stored
+                        : CounterPositions.ofNew(
+                                definition, counter.series(), counter.day(), settings.skip());
+        boolean ahead = isAhead(furthest, position.value(), position.called());
+        if (closed && stored == null) {
+            freed.add(counter);
+        } else if (ahead && closed) {
+            conflict(furthest, "its period was closed before the counter reached this number");
+        } else if (ahead) {
+            conflictAhead(furthest);
+        } else if (stored == null) {
+            newCounters.add(position);
+        }
+    }
+
+    private void checkAccounts() throws SQLException {
+        for (CounterChoice counter : pairs.keySet()) {
+            for (String packed : accounts(counter, true)) {
+                try {
+                    execute(new AddAccounts(name, packed).toSql());
+                } catch (SQLException e) {
+                    if (!SqlState.UNIQUE_VIOLATION.equals(e.getSQLState())) {
+                        throw e;
+                    }
+                    String series =
+                            counter.series().isEmpty()
+                                    ? ""
+                                    : "series " + LogText.quoted(counter.series()) + ": ";
+                    conflicts.add(
+                            series + SqlErrorDetail.of(e).message().replaceAll("\\p{Cntrl}", " "));
+                }
             }
         }
     }
 
     /** How many different pairs there are. */
     public int size() {
-        return pairs.size();
+        return pairs.values().stream().mapToInt(List::size).sum();
     }
 
     /** How many of their keys the sequence did not know. */
@@ -167,31 +320,43 @@ public final class Reconciler {
     /** Writes the pairs; the same again changes nothing. */
     public void load() throws SQLException {
         if (definition.accounts()) {
-            for (String packed : accounts(false)) {
-                execute(new AddAccounts(name, packed).toSql());
+            // Accounts bring their keys, and create a new counter with its margin as a skipped
+            // range.
+            for (CounterChoice counter : pairs.keySet()) {
+                for (String packed : accounts(counter, false)) {
+                    execute(new AddAccounts(name, packed).toSql());
+                }
             }
-            return;
+        } else {
+            for (String sql : CounterPositions.statements(name, newCounters)) {
+                execute(sql);
+            }
         }
-        for (int from = 0; from < unknown.size(); from += CommandLimits.ADDED_KEYS_MAX) {
+        List<Pair> withoutAccount =
+                unknown.stream()
+                        .filter(pair -> !definition.accounts() || freed.contains(counterOf(pair)))
+                        .toList();
+        for (int from = 0; from < withoutAccount.size(); from += KEYS_AT_ONCE) {
             List<Pair> some =
-                    unknown.subList(
-                            from, Math.min(unknown.size(), from + CommandLimits.ADDED_KEYS_MAX));
-            ByteBuffer packed = ByteBuffer.allocate(some.size() * PackedKeys.KEY_BYTES);
-            for (Pair pair : some) {
-                KeyId hash = KeyId.hash(pair.key());
-                packed.putLong(hash.high()).putLong(hash.low()).putLong(pair.number()).putInt(0);
+                    withoutAccount.subList(
+                            from, Math.min(withoutAccount.size(), from + KEYS_AT_ONCE));
+            for (String packed : PackedKey.pack(some.stream().map(this::keyOf).toList())) {
+                execute(new AddKeys(name, packed).toSql());
             }
-            execute(
-                    new AddKeys(name, PackedKeys.write(packed.array(), 0, packed.capacity()))
-                            .toSql());
         }
     }
 
-    private List<String> accounts(boolean checkOnly) {
+    private List<String> accounts(CounterChoice counter, boolean checkOnly) {
+        List<Pair> some =
+                freed.contains(counter) ? List.of() : Objects.requireNonNull(pairs.get(counter));
         return new AccountBatch(
                         checkOnly,
-                        pairs.stream()
-                                .map(pair -> AccountEntry.stored(pair.number(), pair.key()))
+                        counter,
+                        some.stream()
+                                .map(
+                                        pair ->
+                                                AccountEntry.stored(pair.number(), pair.key())
+                                                        .on(pair.day()))
                                 .toList())
                 .pack();
     }

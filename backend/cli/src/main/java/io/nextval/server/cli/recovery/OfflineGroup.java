@@ -10,7 +10,6 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Ticket;
-
 import java.util.List;
 import java.util.UUID;
 
@@ -50,8 +49,13 @@ final class OfflineGroup {
 
     /** Moves a sequence forward with its keys; its accounts get the skipped range, dated now. */
     Answer moveOn(SequenceName name, Position to, String reason) {
-        apply(new BarrierCommand(0, 0));
+        stampNow();
         return state.moveOn(name, to.value(), to.ended(), reason);
+    }
+
+    /** Makes the accounts that are recorded from now on carry the current time. */
+    void stampNow() {
+        apply(new BarrierCommand(0, 0));
     }
 
     /** For the next command; the answers to all before it are not needed any more. */

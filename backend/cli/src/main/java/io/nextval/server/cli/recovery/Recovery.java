@@ -8,8 +8,8 @@ import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -28,11 +28,14 @@ import java.util.UUID;
  * one of them. No directory changes before {@link #write}. One thread.
  */
 public final class Recovery {
+    private static final String REASON = "margin of nextval recover";
+
     private final StoppedNode node;
     private final Map<String, StoppedNode> survivors = new TreeMap<>();
     private final Map<Integer, String> sources = new TreeMap<>();
     private final List<OfflineGroup> groups = new ArrayList<>();
     private final List<RecoveryMargin> moves = new ArrayList<>();
+    private final List<CounterMargin> counterMoves = new ArrayList<>();
     private final Set<String> dropped = new TreeSet<>();
     private final Map<Integer, FileTime> onlySnapshots = new TreeMap<>();
     private final Set<String> schemas;
@@ -80,6 +83,7 @@ public final class Recovery {
             move(groups.get(group), replays.get(group), margin);
         }
         moves.sort(Comparator.comparing(RecoveryMargin::name));
+        counterMoves.sort(Comparator.comparing(CounterMargin::name));
     }
 
     /** A survivor that could start again could form a quorum, and issue the same numbers. */
@@ -134,13 +138,24 @@ public final class Recovery {
 
     private void move(OfflineGroup group, Replay replay, long margin) {
         for (SequenceInfo now : group.state().sequenceInfos()) {
-            RecoveryMargin move = RecoveryMargin.of(now, replay.furthest(now), margin);
+            SequenceInfo furthest = replay.furthest(now);
+            if (now.counters() != null) {
+                continue;
+            }
+            RecoveryMargin move = RecoveryMargin.of(now, furthest, margin);
             // Not by setval, which would forget the numbers of its keys.
-            Answer answer = group.moveOn(now.fullName(), move.to(), "margin of nextval recover");
+            Answer answer = group.moveOn(now.fullName(), move.to(), REASON);
             if (!(answer instanceof Answer.Granted)) {
                 throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
             }
             moves.add(move);
+        }
+        group.stampNow();
+        for (CounterList list : group.state().sequenceList().counters(name -> true)) {
+            CounterMargin move =
+                    new CounterMargin(list, replay.earlierCounters(list.sequence().fullName()));
+            move.apply(group, margin, REASON);
+            counterMoves.add(move);
         }
         for (SequenceName name : replay.dropped().keySet()) {
             dropped.add(name.qualified());
@@ -162,7 +177,17 @@ public final class Recovery {
         return survivors.isEmpty() ? Map.of() : sources;
     }
 
-    /** All sequences, by schema and name. */
+    /** Whether a sequence has NEW COUNTERS SKIP in effect. */
+    public boolean skipsInNewCounters() {
+        return counterMoves.stream().anyMatch(move -> move.skip() > 0);
+    }
+
+    /** The sequences that have counters, by schema and name. */
+    List<CounterMargin> counterMoves() {
+        return counterMoves;
+    }
+
+    /** All other sequences, by schema and name. */
     List<RecoveryMargin> moves() {
         return moves;
     }

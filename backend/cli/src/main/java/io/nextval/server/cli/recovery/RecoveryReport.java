@@ -1,7 +1,6 @@
 package io.nextval.server.cli.recovery;
 
 import io.nextval.server.state.view.SequenceInfo;
-
 import java.io.PrintWriter;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -31,7 +30,7 @@ public final class RecoveryReport {
                                         "  %-19s from the log of node %s%n",
                                         group == 0 ? "catalog" : "group " + group, node));
         List<RecoveryMargin> moves = recovery.moves();
-        out.println("  sequences           " + moves.size());
+        out.println("  sequences           " + (moves.size() + recovery.counterMoves().size()));
         if (!moves.isEmpty()) {
             out.println();
             out.printf(ROW, "sequence", "last known number", "next number");
@@ -61,6 +60,9 @@ public final class RecoveryReport {
             if (!move.remark().isEmpty()) {
                 out.println("  " + move.name() + " " + move.remark());
             }
+        }
+        for (CounterMargin move : recovery.counterMoves()) {
+            out.println("  " + move.name() + " " + move.remark());
         }
         for (String name : recovery.dropped()) {
             out.println(

@@ -6,13 +6,15 @@ import io.nextval.server.consensus.raft.LogEnd;
 import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
-
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -30,6 +32,7 @@ final class Replay {
 
     private final Deque<Batch> last = new ArrayDeque<>();
     private final Map<SequenceName, SequenceInfo> furthest = new HashMap<>();
+    private final Map<SequenceName, List<CounterList>> earlierCounters = new HashMap<>();
     private final Map<Long, Boolean> decisions = new HashMap<>();
     private GroupState state;
     private LogEnd end = LogEnd.NONE;
@@ -75,6 +78,11 @@ final class Replay {
     }
 
     private void remember() {
+        for (CounterList list : state.sequenceList().counters(name -> true)) {
+            earlierCounters
+                    .computeIfAbsent(list.sequence().fullName(), name -> new ArrayList<>())
+                    .add(list);
+        }
         for (SequenceInfo info : state.sequenceInfos()) {
             furthest.merge(
                     new SequenceName(info.schema(), info.name()),
@@ -118,6 +126,11 @@ final class Replay {
         return before == null || info.definition().cycle() || !isFurther(before, info)
                 ? info
                 : before;
+    }
+
+    /** The counters of a sequence before each of the last entries that may have moved one back. */
+    List<CounterList> earlierCounters(SequenceName name) {
+        return earlierCounters.getOrDefault(name, List.of());
     }
 
     /** Sequences that were there before the last entries, and which {@link #furthest} never met. */

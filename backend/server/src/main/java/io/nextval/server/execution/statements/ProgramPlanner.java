@@ -32,6 +32,7 @@ import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SetConfig;
 import io.nextval.sql.statement.Show;
+import io.nextval.sql.statement.ShowCounters;
 import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.ShowVariable;
 import io.nextval.sql.statement.Statement;
@@ -104,6 +105,8 @@ final class ProgramPlanner {
             return alter("ALTER SEQUENCE", add.name(), false, sessionSchema, schemas);
         } else if (statement instanceof AlterSequenceQuota quota) {
             return alter("ALTER SEQUENCE", quota.name(), false, sessionSchema, schemas);
+        } else if (statement instanceof ShowCounters show) {
+            return query(show, CounterParts.COLUMNS, List.of());
         } else if (statement instanceof ShowKeys show) {
             return query(show, KeyParts.COLUMNS, List.of());
         } else if (statement instanceof DropSequence drop) {
@@ -144,7 +147,9 @@ final class ProgramPlanner {
                             column.label(), column.typeName(), new ColumnSource.Opaque()));
         }
         String tag =
-                statement instanceof Show || statement instanceof ShowKeys
+                statement instanceof Show
+                                || statement instanceof ShowKeys
+                                || statement instanceof ShowCounters
                         ? "SHOW"
                         : statement instanceof Explain ? "EXPLAIN" : "SELECT";
         return new Program(

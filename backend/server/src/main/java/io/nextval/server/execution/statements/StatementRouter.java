@@ -27,6 +27,7 @@ import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.ShowCounters;
 import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
@@ -73,6 +74,7 @@ public final class StatementRouter implements AutoCloseable {
     private final NumberForStatement keys;
     private final CounterStatements counters;
     private final KeyParts parts;
+    private final CounterParts counterParts;
     private final DropWarnings drops;
 
     /**
@@ -95,6 +97,7 @@ public final class StatementRouter implements AutoCloseable {
         this.keys = new NumberForStatement(view);
         this.counters = new CounterStatements(view);
         this.parts = new KeyParts(view);
+        this.counterParts = new CounterParts(view, parsers);
         this.drops = new DropWarnings(view, parsers);
         this.cluster = new ClusterStatements(view);
         this.accounts = new AccountStatements(view);
@@ -264,6 +267,9 @@ public final class StatementRouter implements AutoCloseable {
             if (statement instanceof AccountCall call) {
                 return attempt(
                         client.sessionUser(), context -> accounts.outcome(call, request, context));
+            } else if (statement instanceof ShowCounters show) {
+                return later(
+                        counterParts.read(show, request.schema(), actors.of(client.sessionUser())));
             } else if (statement instanceof ShowKeys show) {
                 return later(parts.read(show.part(), actors.of(client.sessionUser())));
             } else if (statement instanceof UseSequence) {

@@ -2,7 +2,9 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
 import io.nextval.sql.Days;
 import java.util.Objects;
@@ -54,5 +56,14 @@ public final class CounterReads implements CounterReader {
         }
         Counter counter = Selection.of(sequence, choice).counter();
         return counter == null ? null : counter.accounts();
+    }
+
+    @Override
+    public @Nullable CounterList list(SequenceName name, long nowMillis) {
+        Sequence sequence = table.look(name);
+        Counters counters = sequence == null ? null : sequence.counters();
+        return sequence == null || counters == null
+                ? null
+                : new ListedSequences.ListedCounters(sequence.info(nowMillis), counters);
     }
 }

@@ -102,7 +102,7 @@ public final class ListedSequences implements SequenceList {
         return found;
     }
 
-    private record ListedCounters(SequenceInfo sequence, Counters counters) implements CounterList {
+    record ListedCounters(SequenceInfo sequence, Counters counters) implements CounterList {
         @Override
         public Iterator<Counter> from(long key) {
             return counters.from(key);

@@ -2,6 +2,7 @@ package io.nextval.server.state.view;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.SequenceName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,4 +20,7 @@ public interface CounterReader {
      * The accounts of a choice that was not refused, to be read at once; null if there are none.
      */
     @Nullable AccountList accounts(long id, CounterChoice choice);
+
+    /** The counters of a sequence, to be read at once; null if it has none, or does not exist. */
+    @Nullable CounterList list(SequenceName name, long nowMillis);
 }

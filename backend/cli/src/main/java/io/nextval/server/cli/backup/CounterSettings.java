@@ -1,0 +1,44 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterSequenceQuota;
+
+/**
+ * What applies to all counters of a sequence.
+ *
+ * @param closedBefore the date of CLOSE BEFORE, see {@link Days}
+ * @param skip the count of NEW COUNTERS SKIP
+ * @param quota the limit of QUOTA COUNTERS
+ */
+public record CounterSettings(int closedBefore, long skip, long quota) {
+    public static final CounterSettings NONE =
+            new CounterSettings(Days.NONE, 0, AlterSequenceQuota.DEFAULT);
+
+    /**
+     * The quota of a sequence while its counters are loaded. No draw can create a counter then, so
+     * an interrupted load lets none restart. A superuser's load is not bound by it.
+     */
+    public static final long QUOTA_WHILE_LOADING = 0;
+
+    /** The settings after a statement. */
+    public CounterSettings with(AlterCounters alter) {
+        return switch (alter.setting()) {
+            case CLOSE_BEFORE -> new CounterSettings((int) alter.value(), skip, quota);
+            case NEW_COUNTERS_SKIP -> new CounterSettings(closedBefore, alter.value(), quota);
+            case QUOTA -> new CounterSettings(closedBefore, skip, alter.value());
+        };
+    }
+
+    /** The skip of new counters after one more restore; margins add up. */
+    public long skipWith(long margin) {
+        return skip + Math.min(margin, Long.MAX_VALUE - skip);
+    }
+
+    /** Whether the whole period of a date is closed, so that its counters issue nothing more. */
+    public boolean isPeriodClosed(Numbering numbering, int day) {
+        int start = numbering.periodStart(day);
+        return start != Days.NONE && numbering.periodEnd(start) < closedBefore;
+    }
+}

@@ -1,0 +1,160 @@
+package io.nextval.server.cli.recovery;
+
+import io.nextval.server.cli.backup.CounterPositions;
+import io.nextval.server.cli.backup.CounterSettings;
+import io.nextval.server.cli.backup.Position;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.view.CounterInfo;
+import io.nextval.server.state.view.CounterList;
+import io.nextval.server.state.view.CounterSummary;
+import io.nextval.sql.Days;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Applies the safety margin of a recovery to the counters of one sequence, including those that no
+ * surviving log knows.
+ *
+ * <p>The last log entries may not have been committed, see {@link Replay}. Each counter therefore
+ * continues from the furthest position that it had before any of them. Where a counter did not
+ * exist yet, its position is that at which a draw would have created it.
+ */
+final class CounterMargin {
+    private final CounterList current;
+    private final List<CounterList> earlier;
+    private final SequenceDefinition definition;
+    private final CounterSettings settings;
+
+    private long counters;
+    private long exhausted;
+    private long movedBack;
+    private long skip;
+
+    /**
+     * Prepares a margin.
+     *
+     * @param earlier the same sequence before each entry that may have moved a counter back
+     */
+    CounterMargin(CounterList current, List<CounterList> earlier) {
+        this.current = current;
+        this.definition = current.sequence().definition();
+        this.earlier =
+                earlier.stream()
+                        .filter(
+                                list ->
+                                        list.sequence()
+                                                .definition()
+                                                .numbering()
+                                                .numbersLike(definition.numbering()))
+                        .toList();
+        this.settings = settings(current);
+    }
+
+    private static CounterSettings settings(CounterList list) {
+        CounterSummary summary = Objects.requireNonNull(list.sequence().counters());
+        return new CounterSettings(
+                summary.closedBefore(), summary.newCountersSkip(), summary.quota());
+    }
+
+    /** Moves all counters of open periods, and makes new counters skip the margin too. */
+    void apply(OfflineGroup group, long margin, String reason) {
+        Set<CounterChoice> missing = new LinkedHashSet<>();
+        long furthestSkip = settings.skip();
+        for (CounterList list : earlier) {
+            furthestSkip = Math.max(furthestSkip, settings(list).skip());
+            if (list.sequence().id() != current.sequence().id()) { // dropped, and created again
+                list.from(0)
+                        .forEachRemaining(
+                                counter -> {
+                                    if (current.find(counter.series(), counter.periodStart())
+                                            == null) {
+                                        missing.add(choice(counter));
+                                    }
+                                });
+            }
+        }
+        current.from(0).forEachRemaining(counter -> move(group, choice(counter), margin, reason));
+        missing.forEach(counter -> move(group, counter, margin, reason));
+        skip = furthestSkip + Math.min(margin, Long.MAX_VALUE - furthestSkip);
+        group.state().skipInNewCounters(current.sequence().fullName(), skip - settings.skip());
+    }
+
+    private CounterChoice choice(CounterInfo counter) {
+        boolean dated = definition.numbering().needsDate();
+        return new CounterChoice(
+                counter.series(), dated ? Math.max(counter.periodStart(), Days.MIN) : Days.NONE);
+    }
+
+    private void move(OfflineGroup group, CounterChoice counter, long margin, String reason) {
+        if (settings.isPeriodClosed(definition.numbering(), counter.day())) {
+            return;
+        }
+        AdvanceCounters.Position now = position(current, counter);
+        AdvanceCounters.Position furthest = now;
+        for (CounterList list : earlier) {
+            AdvanceCounters.Position before = position(list, counter);
+            furthest =
+                    CounterPositions.isBehind(furthest, before, definition.increment())
+                            ? before
+                            : furthest;
+        }
+        AdvanceCounters.Position to = CounterPositions.skip(definition, furthest, margin);
+        Answer answer =
+                group.state()
+                        .moveOn(
+                                current.sequence().fullName(),
+                                counter,
+                                to.value(),
+                                to.called(),
+                                reason);
+        if (!(answer instanceof Answer.Granted)) {
+            throw new IllegalStateException(
+                    counter + " of " + name() + " cannot be advanced: " + answer);
+        }
+        counters++;
+        movedBack += furthest.equals(now) ? 0 : 1;
+        exhausted += CounterPositions.next(definition, to) == null ? 1 : 0;
+    }
+
+    private static AdvanceCounters.Position position(CounterList list, CounterChoice choice) {
+        SequenceDefinition definition = list.sequence().definition();
+        CounterInfo counter =
+                list.find(choice.series(), definition.numbering().periodStart(choice.day()));
+        return counter == null
+                ? CounterPositions.ofNew(
+                        definition, choice.series(), choice.day(), settings(list).skip())
+                : new AdvanceCounters.Position(
+                        choice.series(), choice.day(), counter.lastValue(), counter.isCalled());
+    }
+
+    String name() {
+        return current.sequence().fullName().qualified();
+    }
+
+    /** How many values a new counter skips from now on. */
+    long skip() {
+        return skip;
+    }
+
+    /** What was done, for the operator. */
+    String remark() {
+        boolean newOnesEnd = Position.of(definition, definition.start(), false, skip).ended();
+        return "has counters; advanced: "
+                + counters
+                + (movedBack == 0
+                        ? ""
+                        : "; moved backward by a last change that may not have been committed: "
+                                + movedBack)
+                + (exhausted == 0 ? "" : "; exhausted: " + exhausted)
+                + "; new counters skip "
+                + skip
+                + " values"
+                + (newOnesEnd ? " and are exhausted" : "")
+                + (newOnesEnd || exhausted > 0 ? "; widen its range with ALTER SEQUENCE" : "");
+    }
+}
