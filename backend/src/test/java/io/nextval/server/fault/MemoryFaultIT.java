@@ -11,14 +11,6 @@ import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
-
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -43,6 +35,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with a small heap, and a client that tries to fill it. */
 @Timeout(400)
@@ -79,7 +77,10 @@ class MemoryFaultIT {
         Sql.execute(admin, "CREATE USER app PASSWORD '" + PASSWORD + "'");
         Sql.execute(admin, "CREATE SEQUENCE plain");
         TestCluster.onceAllAreSeen(() -> run(admin, "CREATE SEQUENCE invoices WITH ACCOUNTS"));
-        Sql.execute(admin, "GRANT USAGE ON SEQUENCE plain, invoices TO app");
+        Sql.execute(admin, "CREATE SEQUENCE codes WITH SERIES FORMAT 'C{N:1}'");
+        Sql.execute(admin, "ALTER SEQUENCE codes QUOTA COUNTERS UNLIMITED");
+        Sql.execute(admin, "GRANT USAGE ON SEQUENCE plain, invoices, codes TO app");
+        assertThat(value(user, nextCode("acme"))).isEqualTo("C1");
         String known = "SELECT number_for('invoices', 'first')";
         assertThat(value(user, known)).isEqualTo("1");
         NodeProcess absent = cluster.node("n3");
@@ -106,6 +107,10 @@ class MemoryFaultIT {
         assertThat(value(user, known)).isEqualTo("1");
         assertThat(Sql.next(user, "plain")).isEqualTo(1);
         assertThat(fill(user, "invoices").getSQLState()).isEqualTo("54000");
+        SQLException noCounter = createCountersUntilRefused(user);
+        assertThat(noCounter.getSQLState()).isEqualTo("54000");
+        assertThat(noCounter.getMessage()).contains("another counter");
+        assertThat(value(user, nextCode("acme"))).isEqualTo("C2");
         Sql.execute(user, "SELECT settle('invoices', 1)");
         Sql.execute(user, "SELECT void('invoices', 2, '" + "r".repeat(1_000) + "')");
         assertThat(value(admin, "SELECT forget('invoices', 2)")).isEqualTo("2");
@@ -116,7 +121,31 @@ class MemoryFaultIT {
         await().atMost(LIMIT)
                 .ignoreExceptions()
                 .until(() -> value(user, "SELECT number_for('plain', 'new')") != null);
+        await().atMost(LIMIT)
+                .ignoreExceptions()
+                .until(() -> "C1".equals(value(user, nextCode("beta"))));
         assertThat(cluster.nodes()).allMatch(NodeProcess::alive);
+    }
+
+    private static String nextCode(String series) {
+        return "SELECT nextcode('codes', series => '" + series + "')";
+    }
+
+    /** The room that was too small for a long key may still hold some counters. */
+    private static SQLException createCountersUntilRefused(String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                PreparedStatement draw =
+                        connection.prepareStatement("SELECT nextcode('codes', series => ?)")) {
+            for (int i = 0; i < 5_000; i++) {
+                draw.setString(1, "s".repeat(55) + i);
+                try {
+                    draw.executeQuery().close();
+                } catch (SQLException e) {
+                    return e;
+                }
+            }
+        }
+        throw new AssertionError("a full budget refused no new counter");
     }
 
     /** By default one sequence cannot take the whole budget. */

@@ -15,19 +15,17 @@ import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.SequenceRule;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Nodes of each released version become nodes of this one while callers draw numbers. {@code
@@ -39,6 +37,10 @@ class UpgradeFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
     private static final int ANSWERS_BETWEEN_CHANGES = 1000;
     private static final int CALLERS = 16;
+    private static final String CREATE_CODES =
+            "CREATE SEQUENCE codes WITH SERIES PER YEAR FORMAT '{YYYY}-{N:3}'";
+    private static final String NEXT_CODE =
+            "SELECT nextcode('codes', series => 'acme', on_date => '2026-05-01')";
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @RegisterExtension final Clusters clusters = new Clusters();
@@ -86,14 +88,24 @@ class UpgradeFaultIT {
                                 recorder)) {
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(1), latest, "upgraded", workload);
+            assertThat(Sql.failure(url, CREATE_CODES).getMessage())
+                    .as("series beside an older node")
+                    .contains("nodes have confirmed");
             change(cluster, first.get(0), released, "went back", workload);
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(2), latest, "upgraded", workload);
             assertNoErrors(workload, older);
+            TestCluster.onceAllAreSeen(
+                    () -> {
+                        Sql.execute(url, CREATE_CODES);
+                        return true;
+                    });
+            assertThat(Sql.rows(url, NEXT_CODE)).containsExactly("2026-001");
             for (NodeProcess node : first) {
                 replace(cluster, node);
                 workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
             }
+            assertThat(Sql.rows(url, NEXT_CODE)).containsExactly("2026-002");
             workload.stop();
             older.stop();
             recorder.healthy(begin, System.nanoTime());

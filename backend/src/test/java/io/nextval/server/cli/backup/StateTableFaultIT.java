@@ -10,14 +10,6 @@ import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,10 +17,16 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The table of state × event. {@link StoredState} asserts the columns: position, options, grants,
- * keys and accounts.
+ * keys, accounts and counters.
  */
 @Timeout(400)
 @Tag("thorough")
@@ -79,7 +77,7 @@ final class StateTableFaultIT {
         Run recovery =
                 Run.of("recover", "--data", data.toString(), "--margin", "70", "--yes").done();
         assertThat(recovery.out() + recovery.err())
-                .contains("would get a new number", "nextval reconcile");
+                .contains("would get a new number", "nextval reconcile", "NEW COUNTERS SKIP 0");
         NodeProcess alone = clusters.launch(second.address(), second.address().arguments());
         await().atMost(LIMIT).until(() -> alone.log().contains(" ready: "));
         state.assertKept("recover", cluster.url(), 70, true);
@@ -131,6 +129,8 @@ final class StateTableFaultIT {
         cluster.install(Distribution.find(), node);
         cluster.restart(node);
         state.assertKept("upgrade", cluster.url());
+        StoredCounters.create(cluster.url());
+        StoredCounters.assertKept("counters × upgrade", cluster.url(), 0);
     }
 
     @Test

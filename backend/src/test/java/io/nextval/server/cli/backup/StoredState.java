@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
-
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -63,11 +62,12 @@ final class StoredState {
                     "SELECT advance('invoices', 1010, 'paper forms')",
                     "ALTER SEQUENCE invoices QUOTA KEYS 500 ACCOUNTS 600",
                     "GRANT pg_monitor TO anna");
+            StoredCounters.create(url);
         }
         until = Instant.now();
     }
 
-    private static void run(String url, String... statements) {
+    static void run(String url, String... statements) {
         for (String sql : statements) {
             TestCluster.onceAllAreSeen(
                     () -> {
@@ -98,6 +98,9 @@ final class StoredState {
         if (written != Written.WITHOUT_KEYS) {
             assertKeys("keys × " + event, url);
             assertAccounts("accounts × " + event, url, margin);
+        }
+        if (written == Written.COMPLETE) {
+            StoredCounters.assertKept("counters × " + event, url, margin);
         }
     }
 
@@ -146,7 +149,7 @@ final class StoredState {
         assertThat(
                         Sql.rows(
                                 url,
-                                "SELECT name, keys FROM nextval.sequence_usage WHERE keys > 0 ORDER BY name"))
+                                "SELECT name, keys FROM nextval.sequence_usage WHERE keys > 0 AND name <> 'codes' ORDER BY name"))
                 .as(cell)
                 .containsExactly("builds|2", "invoices|3");
     }

@@ -4,7 +4,6 @@ import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.SequenceRule;
-
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
@@ -25,6 +24,7 @@ public interface Load {
                 KeysLoad.overPostgres(),
                 KeysLoad.overHttp(),
                 new AccountsLoad(),
+                new SeriesLoad(),
                 new DdlLoad(),
                 new ManySequencesLoad());
     }

@@ -5,9 +5,6 @@ import io.nextval.testkit.Sql;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Range;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -17,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /** A JDBC connection that records its draws in the history. One thread. */
 public final class Session implements AutoCloseable {
@@ -105,15 +103,30 @@ public final class Session implements AutoCloseable {
         return query(1, sql, parameters).first();
     }
 
-    private Range query(int rows, String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection().prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
+    /** The one text that a query returns; not recorded. */
+    String text(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection().prepareStatement(sql);
+                ResultSet result = execute(statement, parameters)) {
+            if (!result.next()) {
+                throw new SQLException("no row");
             }
-            try (ResultSet result = statement.executeQuery()) {
-                return Sql.range(result, rows);
-            }
+            return result.getString(1);
         }
+    }
+
+    private Range query(int rows, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection().prepareStatement(sql);
+                ResultSet result = execute(statement, parameters)) {
+            return Sql.range(result, rows);
+        }
+    }
+
+    private static ResultSet execute(PreparedStatement statement, Object... parameters)
+            throws SQLException {
+        for (int i = 0; i < parameters.length; i++) {
+            statement.setObject(i + 1, parameters[i]);
+        }
+        return statement.executeQuery();
     }
 
     void execute(String sql) throws SQLException {
