@@ -10,6 +10,7 @@ import io.nextval.wire.program.ResultColumn;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Locale;
 
 /** A SQL text, what it means, and the sequences it works with, in the program's order. */
 public final class PreparedProgram {
@@ -60,7 +61,7 @@ public final class PreparedProgram {
                 write = write == null ? "setval()" : write;
             }
         }
-        this.firstWrite = isNumberOfKey() ? "number_for()" : write;
+        this.firstWrite = isDrawnByServer() ? serverFunction() : write;
         this.shape = findShape();
     }
 
@@ -105,6 +106,22 @@ public final class PreparedProgram {
     /** Whether it gives the number of a key, the same however often it is run. */
     public boolean isNumberOfKey() {
         return program.kind() == ProgramKind.QUERY && !program.sequences().isEmpty();
+    }
+
+    /** Whether a server executes it and returns one row with a drawn number or its text. */
+    public boolean isDrawnByServer() {
+        return isNumberOfKey()
+                || (program.kind() == ProgramKind.COMMAND
+                        && givesRows()
+                        && !program.sequences().isEmpty());
+    }
+
+    /** For messages only: the program does not name the function. */
+    private String serverFunction() {
+        if (sql.toLowerCase(Locale.ROOT).contains("nextcode")) {
+            return "nextcode()";
+        }
+        return isNumberOfKey() ? "number_for()" : "nextval()";
     }
 
     /** The first function in it that changes a sequence; null if it only reads. */

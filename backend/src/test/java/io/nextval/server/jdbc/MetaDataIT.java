@@ -131,7 +131,7 @@ class MetaDataIT {
                         List.of("log_cnt", "" + Types.BIGINT, "int8", "2"),
                         List.of("is_called", "" + Types.BIT, "bool", "3"));
         assertThat(rows(told.getColumns(null, null, null, "sequence\\_name"), "TABLE_NAME"))
-                .containsExactly(List.of("sequences"), List.of("numbers"));
+                .containsExactly(List.of("sequences"), List.of("numbers"), List.of("series"));
         assertThat(rows(told.getColumns(null, null, null, null), "COLUMN_NAME"))
                 .hasSizeGreaterThan(50);
         try (ResultSet rows = told.getColumns(null, null, "nothing", null)) {
@@ -149,12 +149,22 @@ class MetaDataIT {
                 .containsExactly(
                         List.of("currval", "currval"),
                         List.of("lastval", "lastval"),
+                        List.of("nextcode", "nextcode"),
                         List.of("nextval", "nextval"),
                         List.of("number_for", "number_for"),
+                        List.of("peekcode", "peekcode"),
                         List.of("setval", "setval"),
                         List.of("setval", "setval_called"));
-        assertThat(rows(told.getFunctionColumns(null, null, "next%", null), "COLUMN_NAME"))
-                .containsExactly(List.of("returnValue"), List.of("$1"));
+        assertThat(
+                        rows(
+                                told.getFunctionColumns(null, null, "next%", null),
+                                "COLUMN_NAME",
+                                "TYPE_NAME"))
+                .containsExactly(
+                        List.of("returnValue", "text"),
+                        List.of("$1", "regclass"),
+                        List.of("returnValue", "int8"),
+                        List.of("$1", "regclass"));
         assertThat(rows(told.getClientInfoProperties(), "NAME"))
                 .containsExactly(
                         List.of("ApplicationName"),

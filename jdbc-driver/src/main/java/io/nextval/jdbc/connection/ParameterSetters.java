@@ -3,6 +3,9 @@ package io.nextval.jdbc.connection;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Parameters;
 import io.nextval.jdbc.values.TextStreams;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -20,10 +23,10 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Calendar;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The setters of a prepared statement. Those that are served lead to {@link #set}; those for types
@@ -181,9 +184,7 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     /** The value as one of a type of {@link java.sql.Types}. */
     @Override
     public void setObject(int index, @Nullable Object value, int type) throws SQLException {
-        if (!setIfDate(index, value)) {
-            set(index, value == null ? null : Parameters.of(value, type, -1, zone()));
-        }
+        setTyped(index, value, type, -1);
     }
 
     /** The scale counts for numeric types, which round half up. */
@@ -191,9 +192,7 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     public void setObject(int index, @Nullable Object value, int type, int scale)
             throws SQLException {
         long unused = notNegative(scale, "scale or length");
-        if (!setIfDate(index, value)) {
-            set(index, value == null ? null : Parameters.of(value, type, scale, zone()));
-        }
+        setTyped(index, value, type, scale);
     }
 
     @Override
@@ -206,6 +205,15 @@ abstract class ParameterSetters extends StatementBase implements PreparedStateme
     public void setObject(int index, @Nullable Object value, @Nullable SQLType type, int scale)
             throws SQLException {
         setObject(index, value, number(type), scale);
+    }
+
+    private void setTyped(int index, @Nullable Object value, int type, int scale)
+            throws SQLException {
+        if (value instanceof String && type == Types.DATE && isDate(index)) {
+            set(index, value);
+        } else if (!setIfDate(index, value)) {
+            set(index, value == null ? null : Parameters.of(value, type, scale, zone()));
+        }
     }
 
     private static int number(@Nullable SQLType type) throws SQLException {

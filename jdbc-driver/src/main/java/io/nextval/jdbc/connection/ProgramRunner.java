@@ -48,7 +48,13 @@ final class ProgramRunner {
         switch (program.program().kind()) {
             case ROWS -> runRows(program, parameters);
             case SESSION -> runActions(program, parameters);
-            case COMMAND -> runCommand(program, parameters);
+            case COMMAND -> {
+                if (program.isDrawnByServer()) {
+                    runQuery(program, parameters);
+                } else {
+                    runCommand(program, parameters);
+                }
+            }
             case QUERY -> runQuery(program, parameters);
         }
     }
@@ -99,7 +105,7 @@ final class ProgramRunner {
 
     private void runQuery(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException, ClientException {
-        if (program.isNumberOfKey()) {
+        if (program.isDrawnByServer()) {
             checkMayWrite(connection.session(), program);
             announce(connection.session(), program);
         }

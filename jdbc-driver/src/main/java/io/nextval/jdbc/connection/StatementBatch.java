@@ -187,7 +187,7 @@ final class StatementBatch {
     }
 
     static boolean draws(PreparedProgram program) {
-        if (program.isNumberOfKey()) {
+        if (program.isDrawnByServer()) {
             return true;
         }
         for (ProgramColumn column : program.program().columns()) {

@@ -204,7 +204,7 @@ abstract class MetaDataCatalog extends EmptyMetaData {
             for (int i = 0; i <= each.parameters().size(); i++) {
                 String name = i == 0 ? "returnValue" : "$" + i;
                 if (matches(column, name)) {
-                    String type = i == 0 ? "int8" : each.parameters().get(i - 1);
+                    String type = i == 0 ? each.returnType() : each.parameters().get(i - 1);
                     long kind = i == 0 ? functionReturn : functionColumnIn;
                     rows.add(functionColumn(each, name, kind, type, i));
                 }

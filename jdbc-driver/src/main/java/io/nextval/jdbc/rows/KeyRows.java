@@ -14,10 +14,12 @@ import java.util.List;
 
 /**
  * The rows of the statements of a batch, one after the other. If their columns differ, there is one
- * column instead with the numbers that were drawn, row by row from left to right.
+ * column instead with the numbers that were drawn, row by row from left to right. It is of type
+ * text if one of them is a formatted number.
  */
 public final class KeyRows implements Rows {
     private static final List<ResultColumn> NUMBERS = List.of(new ResultColumn("nextval", "int8"));
+    private static final List<ResultColumn> TEXTS = List.of(new ResultColumn("nextval", "text"));
 
     private record Part(PreparedProgram program, Rows rows, List<Integer> drawn) {
         long width() {
@@ -27,6 +29,7 @@ public final class KeyRows implements Rows {
 
     private final List<Part> parts = new ArrayList<>();
     private boolean same = true;
+    private List<ResultColumn> mixed = NUMBERS;
     private long rowCount;
     private long numberCount;
     private int at;
@@ -37,10 +40,14 @@ public final class KeyRows implements Rows {
         if (!parts.isEmpty() && !parts.get(0).program.columns().equals(program.columns())) {
             same = false;
         }
+        if (program.isDrawnByServer() && program.columns().get(0).typeName().equals("text")) {
+            mixed = TEXTS;
+        }
         List<Integer> drawn = new ArrayList<>();
         List<ProgramColumn> columns = program.program().columns();
         for (int i = 0; i < columns.size(); i++) {
-            if (program.isNumberOfKey() || columns.get(i).source() instanceof ColumnSource.NextOf) {
+            if (program.isDrawnByServer()
+                    || columns.get(i).source() instanceof ColumnSource.NextOf) {
                 drawn.add(i);
             }
         }
@@ -50,7 +57,7 @@ public final class KeyRows implements Rows {
     }
 
     public List<ResultColumn> columns() {
-        return same && !parts.isEmpty() ? parts.get(0).program.columns() : NUMBERS;
+        return same && !parts.isEmpty() ? parts.get(0).program.columns() : mixed;
     }
 
     @Override
@@ -85,7 +92,7 @@ public final class KeyRows implements Rows {
         }
         int drawn = part.drawn.get((int) (inPart % part.width()));
         Object number = part.rows.object(inPart / part.width(), drawn);
-        return Casts.to(number, NUMBERS.get(0).typeName(), Evaluation.NO_ZONE);
+        return Casts.to(number, mixed.get(0).typeName(), Evaluation.NO_ZONE);
     }
 
     private long rows(Part part) {

@@ -94,6 +94,10 @@ final class CounterStatements {
         String schema = schemas.of(name, sessionSchema, Schemas.Use.FUNCTION).name();
         int slot = Slots.of(schema, name.name());
         boolean keyed = call.key() != null;
+        // A driver recognises a draw by the sequence that its program lists.
+        boolean draws =
+                call.function() != CounterCall.Function.PEEKCODE
+                        && call.function() != CounterCall.Function.SETVAL;
         return program(
                 keyed || call.function() == CounterCall.Function.PEEKCODE
                         ? ProgramKind.QUERY
@@ -102,7 +106,7 @@ final class CounterStatements {
                 types,
                 List.of(),
                 List.of(new ProgramColumn(call.label(), type(call), new ColumnSource.Opaque())),
-                keyed ? List.of(new SequenceRef(schema, name.name(), slot)) : List.of());
+                draws ? List.of(new SequenceRef(schema, name.name(), slot)) : List.of());
     }
 
     private static Program program(
