@@ -25,6 +25,10 @@ final class CallFinder {
                     "with",
                     "recursive");
 
+    /** Functions whose names an application may have too; only their arguments identify them. */
+    private static final Set<String> TAKE_SERIES =
+            Set.of("advance", "settle", "void", "settled", "forget");
+
     private final SqlText sql;
     private final Names names;
     private final List<SequenceCall> calls = new ArrayList<>();
@@ -173,8 +177,10 @@ final class CallFinder {
             return null;
         }
         String word = sql.identifier(index);
-        if (word.equals("number_for")) {
-            return numberFor(first, index + 1);
+        if (isOne(word, "number_for", "nextcode", "peekcode")
+                || (TAKE_SERIES.contains(word) && hasSeriesOrDate(index + 1))
+                || (isOne(word, "nextval", "currval", "setval") && hasNamedArgument(index + 1))) {
+            return clusterOnly(first, index + 1);
         }
         if (!isOne(word, "nextval", "currval", "lastval", "setval")) {
             return null;
@@ -209,16 +215,52 @@ final class CallFinder {
     }
 
     /**
-     * {@code number_for('s', key)}. No database has this function built in, so with any other name
-     * than a listed one it is taken for a function of the application's own.
+     * {@code number_for('s', key)}, {@code nextcode('s')}, {@code nextval('s', series => x)}. No
+     * database has these built in, so with any other name than a listed one the call is taken for a
+     * function of the application's own. With a series or a date, a computed name counts too.
      */
-    private @Nullable SequenceCall numberFor(int first, int open) throws SQLException {
+    private @Nullable SequenceCall clusterOnly(int first, int open) throws SQLException {
         int close = sql.closing(open);
-        int comma = close == sql.size() ? -1 : sql.find(open + 1, close, ",");
-        Named name = comma < 0 ? Named.LOCAL : NameExpression.read(sql, open + 1, comma, names);
-        return name.sequence() == null && name.parameter() == 0
-                ? null
-                : new SequenceCall(SequenceCall.Kind.KEY, first, close, name, false, comma + 1);
+        if (close == sql.size()) {
+            return null;
+        }
+        int comma = sql.find(open + 1, close, ",");
+        int end = comma < 0 ? close : comma;
+        boolean certain = hasSeriesOrDate(open);
+        Named name = certain ? name(open + 1, end) : NameExpression.read(sql, open + 1, end, names);
+        if (name == null || (!certain && name.sequence() == null && name.parameter() == 0)) {
+            return null;
+        }
+        return new SequenceCall(
+                SequenceCall.Kind.CLUSTER_ONLY,
+                first,
+                close,
+                name,
+                false,
+                comma < 0 ? close : comma + 1);
+    }
+
+    private boolean hasNamedArgument(int open) {
+        return !argumentNames(open).isEmpty();
+    }
+
+    private boolean hasSeriesOrDate(int open) {
+        List<String> named = argumentNames(open);
+        return named.contains("series") || named.contains("on_date");
+    }
+
+    /** The names in {@code name => value} and {@code name := value}, after the first argument. */
+    private List<String> argumentNames(int open) {
+        int close = sql.closing(open);
+        List<String> found = new ArrayList<>();
+        for (int at = sql.find(open + 1, close, ","); at > 0; at = sql.find(at + 1, close, ",")) {
+            boolean arrow = sql.isSymbol(at + 2, "=") && sql.isSymbol(at + 3, ">");
+            boolean assignment = sql.isSymbol(at + 2, ":") && sql.isSymbol(at + 3, "=");
+            if (sql.isIdentifier(at + 1) && (arrow || assignment)) {
+                found.add(sql.identifier(at + 1));
+            }
+        }
+        return found;
     }
 
     /** H2's {@code nextval('SHOP', 'ITEMS')}. */

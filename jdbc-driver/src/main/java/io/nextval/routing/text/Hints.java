@@ -8,6 +8,8 @@ public final class Hints {
     private Hints() {}
 
     public static boolean maySpeakOfSequences(String sql) {
+        boolean hasNamedArgument = false;
+
         int last = sql.length() - 3; // the last place where three letters begin
         for (int i = 1; i <= last; i++) {
             int c = sql.charAt(i) | 0x20;
@@ -18,6 +20,22 @@ public final class Hints {
                 return true;
             }
             if (c == 'q' && isWord(sql, i - 2, "sequence")) {
+                return true;
+            }
+            if ((c == 'x' && isWord(sql, i - 2, "nextcode"))
+                    || (c == 'k' && isWord(sql, i - 3, "peekcode"))) {
+                return true;
+            }
+            if (c == '=' && (sql.charAt(i + 1) == '>' || sql.charAt(i - 1) == ':')) {
+                hasNamedArgument = true;
+            }
+        }
+        return hasNamedArgument && (contains(sql, "series") || contains(sql, "on_date"));
+    }
+
+    private static boolean contains(String sql, String word) {
+        for (int i = 0; i < sql.length(); i++) {
+            if (isWord(sql, i, word)) {
                 return true;
             }
         }

@@ -99,6 +99,10 @@ public final class Router {
                     ? new Route.Refused(UnseenUse.inCode(first))
                     : severalRefused();
         }
+        if (ours.stream().anyMatch(call -> setsCounter(sql, call))) {
+            return new Route.Refused(
+                    "setval with named arguments is not supported for a global sequence, because it could move back a counter that other databases use; call advance, or use a direct connection to the cluster");
+        }
         if (ours.size() == calls.size()) {
             String standalone = Standalone.read(sql.forCluster(), ours);
             if (standalone != null) {
@@ -111,6 +115,10 @@ public final class Router {
             }
         }
         return numbered(sql, calls);
+    }
+
+    private static boolean setsCounter(SqlText sql, SequenceCall call) {
+        return call.kind() == SequenceCall.Kind.CLUSTER_ONLY && call.function(sql).equals("setval");
     }
 
     private static boolean changesLastValue(SequenceCall call) {
@@ -167,12 +175,16 @@ public final class Router {
     }
 
     private static Route numbered(SqlText sql, List<SequenceCall> calls) {
-        if (calls.stream()
-                .anyMatch(call -> call.kind() == SequenceCall.Kind.KEY && call.isListed())) {
-            return new Route.Refused(
-                    "number_for is not supported in this form; send SELECT"
-                            + " number_for('name', ?) as a separate statement, and bind its"
-                            + " result");
+        for (SequenceCall call : calls) {
+            if (call.kind() == SequenceCall.Kind.CLUSTER_ONLY && call.isListed()) {
+                String function = call.function(sql);
+                return new Route.Refused(
+                        function
+                                + " is not supported in this form; send SELECT "
+                                + function
+                                + (function.equals("number_for") ? "('name', ?)" : "('name', …)")
+                                + " as a separate statement, and bind its result");
+            }
         }
         if (calls.stream().anyMatch(call -> call.name().parameter() > 0)) {
             return new Route.Refused(

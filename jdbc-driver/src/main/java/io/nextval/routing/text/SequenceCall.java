@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name what its name means; for lastval() nothing
  * @param standardForm whether it is NEXT VALUE FOR s, s.NEXTVAL or the like and not a function
- * @param arguments the first token behind the name and its comma, for setval and number_for; else 0
+ * @param arguments the first token behind the name and its comma, for setval and for calls that
+ *     only the cluster can execute; else 0
  */
 public record SequenceCall(
         Kind kind, int first, int last, Named name, boolean standardForm, int arguments) {
@@ -18,8 +19,11 @@ public record SequenceCall(
         CURRENT,
         LAST,
         SET,
-        /** {@code number_for}. */
-        KEY;
+        /**
+         * A call that only the cluster can execute: {@code number_for}, {@code nextcode}, {@code
+         * peekcode}, or a function with named arguments.
+         */
+        CLUSTER_ONLY;
 
         /** What a column of it is called. */
         String label() {
@@ -28,7 +32,8 @@ public record SequenceCall(
                 case CURRENT -> "currval";
                 case LAST -> "lastval";
                 case SET -> "setval";
-                case KEY -> "number_for";
+                case CLUSTER_ONLY ->
+                        throw new IllegalStateException("the cluster labels its own columns");
             };
         }
     }
@@ -36,6 +41,11 @@ public record SequenceCall(
     /** The cluster's sequence; null for a local one and for lastval(). */
     public @Nullable GlobalName sequence() {
         return name.sequence();
+    }
+
+    /** The name of the function in a call of the form {@code f(…)} or {@code pg_catalog.f(…)}. */
+    String function(SqlText sql) {
+        return sql.identifier(sql.isSymbol(first + 1, ".") ? first + 2 : first);
     }
 
     boolean isListed() {

@@ -170,11 +170,13 @@ final class Standalone {
             case SET -> {
                 return set(call, sequence);
             }
-            case KEY -> {
-                String key = sql.text(call.arguments(), call.last() + 1);
-                out.append("number_for(").append(sequence.literal()).append(", ").append(key);
-                // The cluster would read backslash escapes as other characters, so as another key.
-                return !sql.vendor().hasBackslashes() || key.indexOf('\\') < 0;
+            case CLUSTER_ONLY -> {
+                String rest = sql.text(call.arguments(), call.last() + 1);
+                out.append(call.function(sql)).append('(').append(sequence.literal());
+                out.append(sql.isSymbol(call.arguments() - 1, ",") ? ", " : "").append(rest);
+                // The cluster would read backslash escapes as other characters, so as another key
+                // or series.
+                return !sql.vendor().hasBackslashes() || rest.indexOf('\\') < 0;
             }
         }
         return true;
