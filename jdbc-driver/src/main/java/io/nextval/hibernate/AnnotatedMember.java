@@ -14,6 +14,7 @@ import java.lang.reflect.Member;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -41,6 +42,24 @@ record AnnotatedMember(String where, boolean isId) {
                     .forEach(members::add);
         }
         return members;
+    }
+
+    /** Returns the fields and getters of an attribute, in a class and its superclasses. */
+    static List<Member> declaring(Class<?> type, String attribute) {
+        Set<Class<?>> classes = new LinkedHashSet<>();
+        add(type, classes);
+        return classes.stream()
+                .flatMap(
+                        each ->
+                                Stream.<Member>concat(
+                                        Arrays.stream(each.getDeclaredFields()),
+                                        Arrays.stream(each.getDeclaredMethods())
+                                                .filter(method -> method.getParameterCount() == 0)))
+                .filter(
+                        member ->
+                                member.getName().equals(attribute)
+                                        || attribute(member.getName()).equals(attribute))
+                .toList();
     }
 
     /** Whether it is the attribute of the definition: its field, or its getter. */

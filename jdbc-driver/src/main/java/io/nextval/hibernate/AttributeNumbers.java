@@ -2,12 +2,16 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.hibernate.ArgumentAttribute.Role;
+
 import org.hibernate.HibernateException;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.service.ServiceRegistry;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,40 +25,48 @@ final class AttributeNumbers {
     private final NextvalCluster cluster;
     private final Definition definition;
     private final IdType type;
-    private final @Nullable EntityKey key;
+    private final List<ArgumentAttribute> arguments;
+    private final boolean onDemand;
     private final Map<String, Block> blocks = new ConcurrentHashMap<>();
 
-    private AttributeNumbers(
-            NextvalCluster cluster, Definition definition, IdType type, @Nullable EntityKey key) {
+    private AttributeNumbers(NextvalCluster cluster, Definition definition, IdType type) {
         this.cluster = cluster;
         this.definition = definition;
         this.type = type;
-        this.key = key;
+        this.arguments = ArgumentAttribute.of(definition);
+        this.onDemand = definition.drawsOnDemand();
     }
 
     /** When the SessionFactory is built, so that its settings must be right. */
     static AttributeNumbers of(ServiceRegistry registry, MappedAttribute attribute) {
         NextvalCluster cluster = NextvalCluster.of(registry);
         cluster.add(attribute);
-        Definition definition = attribute.definition();
-        EntityKey key = EntityKey.of(definition);
-        return new AttributeNumbers(cluster, definition, attribute.type(), key);
+        return new AttributeNumbers(cluster, attribute.definition(), attribute.type());
     }
 
     Object next(SharedSessionContractImplementor session, Object entity) {
         Block block = block(session.getTenantIdentifierValue());
         SequenceName sequence = block.sequence();
-        return type.id(
-                key == null ? block.next() : numberFor(sequence, key.of(session, entity)),
-                sequence);
-    }
-
-    private long numberFor(SequenceName sequence, String of) {
         try {
-            return cluster.numberFor(definition, sequence, of);
+            if (type == IdType.STRING && block.isFormatted()) {
+                return cluster.code(definition, sequence, arguments(session, entity));
+            }
+            return type.id(
+                    onDemand
+                            ? cluster.number(definition, sequence, arguments(session, entity))
+                            : block.next(),
+                    sequence);
         } catch (SQLException e) {
             throw ClusterErrors.of("could not get a number of sequence " + sequence, e);
         }
+    }
+
+    private Map<Role, String> arguments(SharedSessionContractImplementor session, Object entity) {
+        Map<Role, String> values = new EnumMap<>(Role.class);
+        for (ArgumentAttribute each : arguments) {
+            values.put(each.role(), each.text(session, entity));
+        }
+        return values;
     }
 
     private Block block(@Nullable Object tenant) {
@@ -85,7 +97,7 @@ final class AttributeNumbers {
         SequenceName sequence = definition.sequence().withTenant(tenant);
         if (cluster.schemaAction() == SchemaAction.CREATE) {
             try {
-                cluster.create(sequence, definition.startWith(), definition.incrementBy());
+                cluster.create(sequence, definition.startWith(), definition);
             } catch (SQLException e) {
                 throw ClusterErrors.of("could not create sequence " + sequence, e);
             }

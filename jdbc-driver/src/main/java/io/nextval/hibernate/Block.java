@@ -1,6 +1,7 @@
 package io.nextval.hibernate;
 
 import org.hibernate.HibernateException;
+import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -20,6 +21,9 @@ final class Block {
     private final SequenceName sequence;
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** Null until it is known. A sequence's format is fixed once a number has been drawn. */
+    private volatile @Nullable Boolean formatted;
+
     // What follows is guarded by the lock.
     private long[] values = NONE;
     private int given;
@@ -35,6 +39,23 @@ final class Block {
 
     SequenceName sequence() {
         return sequence;
+    }
+
+    /** Whether the sequence has a format. Asks the cluster once, unless the annotation has one. */
+    boolean isFormatted() throws SQLException {
+        Boolean known = formatted;
+        if (known == null) {
+            SeriesOptions options =
+                    definition.options().format().isEmpty()
+                            ? cluster.options(sequence)
+                            : definition.options();
+            if (options == null) {
+                return false; // the draw reports the missing sequence or privilege
+            }
+            known = !options.format().isEmpty();
+            formatted = known;
+        }
+        return known;
     }
 
     long next() {

@@ -5,6 +5,7 @@ import org.hibernate.MappingException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.util.List;
 
 /** What an annotation says of its sequence, checked. */
 record Definition(
@@ -12,8 +13,11 @@ record Definition(
         SequenceName sequence,
         int allocationSize,
         String key,
+        String series,
+        String date,
         long startWith,
-        long incrementBy) {
+        long incrementBy,
+        SeriesOptions options) {
     private static final int ALLOCATION_MAX = 10_000;
 
     static Definition of(NextvalSequence annotation, Member member) {
@@ -35,8 +39,34 @@ record Definition(
                 SequenceName.of(annotation.schema(), annotation.value(), where),
                 allocationSize,
                 annotation.key(),
+                annotation.series(),
+                annotation.date(),
                 annotation.startWith(),
-                annotation.incrementBy());
+                annotation.incrementBy(),
+                SeriesOptions.of(annotation, where));
+    }
+
+    /** Whether each number is drawn when it is needed, and never as part of a block. */
+    boolean drawsOnDemand() {
+        return !key.isEmpty() || !date.isEmpty() || options.hasCounters();
+    }
+
+    /** Refuses to create a sequence from which this attribute could never draw. */
+    void checkCreatable() {
+        if (!date.isEmpty() && !options.isDated()) {
+            throw new MappingException(
+                    where
+                            + ": cannot create the sequence "
+                            + sequence
+                            + ", because date is set, but the annotation has no period and no date in its format; set per or format, or create the sequence with SQL");
+        }
+        if (date.isEmpty() && options.isDated() && options.timeZone().isEmpty()) {
+            throw new MappingException(
+                    where
+                            + ": cannot create the sequence "
+                            + sequence
+                            + ", because its period or format needs a date; set date or timeZone");
+        }
     }
 
     static String where(Member member) {
@@ -53,13 +83,28 @@ record Definition(
      * annotation says that says nothing.
      */
     Definition and(Definition other) {
+        SeriesOptions merged = options.orElse(other.options);
+        List<String> differences = other.options.differences(merged);
+        if (!differences.isEmpty()) {
+            throw new MappingException(
+                    where
+                            + " and "
+                            + other.where
+                            + " share the sequence "
+                            + sequence
+                            + ", but describe it differently: "
+                            + String.join("; ", differences));
+        }
         return new Definition(
                 where,
                 sequence,
                 allocationSize,
                 key,
+                series,
+                date,
                 both("startWith", startWith, other.startWith, other),
-                both("incrementBy", incrementBy, other.incrementBy, other));
+                both("incrementBy", incrementBy, other.incrementBy, other),
+                merged);
     }
 
     private long both(String attribute, long mine, long others, Definition other) {

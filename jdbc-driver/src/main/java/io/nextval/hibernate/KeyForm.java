@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Turns the values of one mapped type into the text of an idempotency key. The text depends on the
- * value alone: not on the object's identity, on the JVM or on its time zone. Immutable.
+ * Turns the values of one mapped type into the text of a key, a series or a date. The text depends
+ * on the value alone: not on the object's identity, on the JVM or on its time zone. Immutable.
  */
 @FunctionalInterface
 interface KeyForm {

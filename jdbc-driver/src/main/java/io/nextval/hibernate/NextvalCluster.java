@@ -1,5 +1,6 @@
 package io.nextval.hibernate;
 
+import io.nextval.hibernate.ArgumentAttribute.Role;
 import io.nextval.jdbc.NextvalDriver;
 
 import org.hibernate.boot.model.relational.Database;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -111,30 +113,64 @@ final class NextvalCluster implements Service, Stoppable {
         }
     }
 
-    /** The number of a key, the same each time. */
-    long numberFor(Definition definition, SequenceName sequence, String key) throws SQLException {
+    /** Draws one number, or returns the number that the key among the arguments already has. */
+    long number(Definition definition, SequenceName sequence, Map<Role, String> arguments)
+            throws SQLException {
+        String function = arguments.containsKey(Role.KEY) ? "number_for" : "nextval";
+        return Long.parseLong(call(function, definition, sequence, arguments));
+    }
+
+    /** Like {@link #number}, but returns the formatted text. */
+    String code(Definition definition, SequenceName sequence, Map<Role, String> arguments)
+            throws SQLException {
+        return call("nextcode", definition, sequence, arguments);
+    }
+
+    /** The arguments must be in the order of their roles: number_for takes the key by position. */
+    private String call(
+            String function,
+            Definition definition,
+            SequenceName sequence,
+            Map<Role, String> arguments)
+            throws SQLException {
+        StringBuilder sql = new StringBuilder("SELECT " + function + '(' + sequence.literal());
+        for (Role role : arguments.keySet()) {
+            boolean positional = role == Role.KEY && function.equals("number_for");
+            sql.append(positional ? ", ?" : ", " + role.argument() + " => ?");
+        }
         try (Connection connection = open();
-                PreparedStatement ask =
-                        connection.prepareStatement(
-                                "SELECT number_for(" + sequence.literal() + ", ?)")) {
-            ask.setString(1, key);
+                PreparedStatement ask = connection.prepareStatement(sql + ")")) {
+            int index = 1;
+            for (String value : arguments.values()) {
+                ask.setString(index++, value);
+            }
             try (ResultSet row = ask.executeQuery()) {
                 Advice.warnings(definition, ask.getWarnings());
                 row.next();
-                return row.getLong(1);
+                return row.getString(1);
             }
         }
     }
 
+    /** Returns the sequence's series, period and format; null if the catalog does not show it. */
+    @Nullable SeriesOptions options(SequenceName sequence) throws SQLException {
+        try (Connection connection = open()) {
+            return SeriesCatalog.read(connection, sequence);
+        }
+    }
+
     /** Creates the sequence, and the schema that it is said to be in, if they are not there. */
-    void create(SequenceName sequence, long startWith, long incrementBy) throws SQLException {
+    void create(SequenceName sequence, long startWith, Definition wanted) throws SQLException {
         try (Connection connection = open();
                 Statement statement = connection.createStatement()) {
             if (!sequence.schema().isEmpty() && !schemaExists(connection, sequence.schema())) {
                 statement.execute("CREATE SCHEMA IF NOT EXISTS " + sequence.schemaSql());
             }
             if (step(connection, sequence) == null) {
-                statement.execute(definition(sequence, startWith, incrementBy));
+                wanted.checkCreatable();
+                statement.execute(
+                        definition(sequence, startWith, wanted.incrementBy())
+                                + wanted.options().sql());
             }
         }
     }

@@ -64,18 +64,16 @@ public final class NextvalMappings implements Integrator {
                                     + " not part of a collection element");
                 }
             }
-            attributes.forEach(attribute -> checkKey(attribute, factory));
+            attributes.forEach(attribute -> checkArguments(attribute, factory));
             new SequencePlaces(cluster, factory).prepare(attributes);
         }
 
-        private void checkKey(MappedAttribute attribute, SessionFactoryImplementor factory) {
-            EntityKey key = EntityKey.of(attribute.definition());
-            if (key != null) {
+        private void checkArguments(MappedAttribute attribute, SessionFactoryImplementor factory) {
+            for (ArgumentAttribute argument : ArgumentAttribute.of(attribute.definition())) {
                 for (PersistentClass entity : entities(attribute)) {
-                    KeyForm unused =
-                            key.form(
-                                    factory.getMappingMetamodel()
-                                            .getEntityDescriptor(entity.getEntityName()));
+                    argument.check(
+                            factory.getMappingMetamodel()
+                                    .getEntityDescriptor(entity.getEntityName()));
                 }
             }
         }

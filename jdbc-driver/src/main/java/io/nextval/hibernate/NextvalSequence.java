@@ -9,8 +9,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Generates an entity's id, or another numeric attribute, from a sequence of a Nextval cluster,
- * whichever database stores the entity:
+ * Generates an entity's id, or another attribute, from a sequence of a Nextval cluster, whichever
+ * database stores the entity:
  *
  * <pre>{@code
  * @Id
@@ -22,6 +22,14 @@ import java.lang.annotation.Target;
  * and {@code nextval.password}, or set {@code nextval.datasource} to a {@link javax.sql.DataSource}
  * for the cluster. The attribute's type must be long, int, short, one of their wrapper classes,
  * BigInteger, BigDecimal or String.
+ *
+ * <p>A String attribute gets the formatted text if the sequence has a FORMAT. Other attributes of
+ * the entity can select the counter:
+ *
+ * <pre>{@code
+ * @NextvalSequence(value = "invoices", series = "tenant", date = "issuedOn", key = "purchase")
+ * private String number;
+ * }</pre>
  *
  * <p>An id is assigned when the entity is persisted. Any other attribute is assigned when the
  * entity is inserted, unless it already has a value.
@@ -44,6 +52,7 @@ public @interface NextvalSequence {
      * The number of values that this JVM allocates at a time for each entity and tenant, from 1 to
      * 10,000. With more than 1, ids are unique but not ordered across JVMs, and unused ids are lost
      * when the JVM exits. With 1, each id is drawn on demand, in strict order across the cluster.
+     * Formatted texts, and the numbers of a key, a series or a period, are always drawn on demand.
      */
     int allocationSize() default 50;
 
@@ -59,6 +68,21 @@ public @interface NextvalSequence {
     String key() default "";
 
     /**
+     * The name of the attribute that holds the series, for a sequence WITH SERIES. Its value
+     * becomes text as that of a {@link #key()} does, and must be set before the number is
+     * generated. An attribute with {@code @TenantId} stands for the session's tenant.
+     */
+    String series() default "";
+
+    /**
+     * The name of the attribute that holds the document's date, which selects the period and fills
+     * the format. It must be a {@link java.time.LocalDate} or a {@link java.sql.Date}, and be set
+     * before the number is generated. Without it, the cluster takes today's date in the sequence's
+     * time zone.
+     */
+    String date() default "";
+
+    /**
      * The start value, used when the sequence is created. If existing rows already have this value
      * or a later one, the sequence starts after them.
      */
@@ -66,4 +90,37 @@ public @interface NextvalSequence {
 
     /** The increment, used when the sequence is created. Must not be 0. */
     long incrementBy() default 1;
+
+    /**
+     * The sequence's FORMAT, such as <code>INV/{YY}-{EE}/{N:6}</code>. Used when the sequence is
+     * created or validated.
+     */
+    String format() default "";
+
+    /** The period that has a counter of its own. Used when the sequence is created or validated. */
+    Period per() default Period.NONE;
+
+    /**
+     * The month in which the fiscal year begins, from 1 to 12. A month after January requires
+     * {@code per = YEAR}. Used when the sequence is created or validated.
+     */
+    int startingMonth() default 1;
+
+    /**
+     * The time zone in which the cluster determines today's date, such as {@code Asia/Kolkata}.
+     * Used when the sequence is created or validated.
+     */
+    String timeZone() default "";
+
+    /** The periods that can have a counter each. */
+    enum Period {
+        /** The annotation specifies no period. */
+        NONE,
+        /** A calendar year, or a fiscal year from {@link NextvalSequence#startingMonth()}. */
+        YEAR,
+        /** A calendar month. */
+        MONTH,
+        /** A day. */
+        DAY
+    }
 }

@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import static java.util.Objects.requireNonNullElse;
+
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.spi.SchemaManagementException;
@@ -75,13 +77,15 @@ final class SequencePlaces {
         }
         long begin = wanted.startWith();
         for (MappedAttribute each : users) {
-            BigInteger used = used(each, wanted.incrementBy() > 0);
+            // START applies to every counter, so the rows of one counter must not move it.
+            BigInteger used =
+                    wanted.options().hasCounters() ? null : used(each, wanted.incrementBy() > 0);
             if (used != null) {
                 begin = behind(used, begin, wanted.incrementBy(), each.type());
             }
         }
         try {
-            cluster.create(name, begin, wanted.incrementBy());
+            cluster.create(name, begin, wanted);
         } catch (SQLException e) {
             throw ClusterErrors.of("could not create sequence " + name, e);
         }
@@ -93,15 +97,45 @@ final class SequencePlaces {
      */
     private void compare(SequenceName name, long step, List<MappedAttribute> users)
             throws SQLException {
+        SeriesOptions actual = requireNonNullElse(cluster.options(name), SeriesOptions.NONE);
         for (MappedAttribute each : users) {
+            compareOptions(each, actual);
             cluster.advice().compareStep(each.definition(), name, step);
-            BigInteger used = each.isId() ? used(each, step > 0) : null;
+            BigInteger used = each.isId() && !actual.hasCounters() ? used(each, step > 0) : null;
             if (used != null) {
                 Long next = cluster.next(name, step);
                 if (next != null && isReached(used, next, step)) {
                     Advice.behind(each.definition(), next, used);
                 }
             }
+        }
+    }
+
+    /** Fails if the attribute would get other numbers than its annotation describes, or none. */
+    private static void compareOptions(MappedAttribute attribute, SeriesOptions actual) {
+        Definition definition = attribute.definition();
+        List<String> problems = new ArrayList<>(definition.options().differences(actual));
+        boolean hasDate = !definition.date().isEmpty();
+        boolean getsText = attribute.type() == IdType.STRING && !actual.format().isEmpty();
+        boolean takesBlocks =
+                !getsText && !definition.drawsOnDemand() && definition.allocationSize() > 1;
+        if (hasDate && !actual.isDated()) {
+            problems.add("date is set, but the sequence has no period and no date in its format");
+        } else if (!hasDate && actual.isDated() && actual.timeZone().isEmpty()) {
+            problems.add("the sequence needs a date and has no time zone, but date is not set");
+        } else if (actual.isDated() && takesBlocks) {
+            problems.add(
+                    "a block of numbers could outlast its period unless date, per or allocationSize = 1 is set");
+        }
+        if (!problems.isEmpty()) {
+            throw new SchemaManagementException(
+                    "Schema validation: the sequence ["
+                            + definition.sequence()
+                            + "] in the Nextval cluster does not match "
+                            + definition.where()
+                            + ": "
+                            + String.join("; ", problems)
+                            + ". Change the annotation or the sequence");
         }
     }
 

@@ -1,0 +1,187 @@
+package io.nextval.hibernate;
+
+import org.hibernate.HibernateException;
+import org.hibernate.MappingException;
+import org.hibernate.annotations.TenantId;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Member;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** An attribute of an entity whose value is the key, series or date of its number. Any thread. */
+final class ArgumentAttribute {
+    /** The argument of a draw that an attribute supplies. */
+    enum Role {
+        KEY("key"),
+        SERIES("series"),
+        DATE("on_date");
+
+        private final String argument;
+
+        Role(String argument) {
+            this.argument = argument;
+        }
+
+        /** The argument's name in SQL. */
+        String argument() {
+            return argument;
+        }
+
+        /** The name of the annotation's element. */
+        String element() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private record Mapping(KeyForm form, boolean isTenantId) {}
+
+    private final String where;
+    private final Role role;
+    private final String attribute;
+
+    /** By entity name: subclasses share the generator of an id. */
+    private final Map<String, Mapping> mappings = new ConcurrentHashMap<>();
+
+    private ArgumentAttribute(String where, Role role, String attribute) {
+        this.where = where;
+        this.role = role;
+        this.attribute = attribute;
+    }
+
+    /** Returns the attributes that the annotation names. */
+    static List<ArgumentAttribute> of(Definition definition) {
+        List<ArgumentAttribute> named = new ArrayList<>();
+        for (Role role : Role.values()) {
+            String attribute =
+                    switch (role) {
+                        case KEY -> definition.key();
+                        case SERIES -> definition.series();
+                        case DATE -> definition.date();
+                    };
+            if (!attribute.isEmpty()) {
+                named.add(new ArgumentAttribute(definition.where(), role, attribute));
+            }
+        }
+        return List.copyOf(named);
+    }
+
+    Role role() {
+        return role;
+    }
+
+    /**
+     * Checks the mapping.
+     *
+     * @throws MappingException if the entity has no such attribute, or its type is unsuitable
+     */
+    void check(EntityPersister entity) {
+        Mapping unused = mapping(entity);
+    }
+
+    /** Returns the argument for an entity that is about to be inserted. */
+    String text(SharedSessionContractImplementor session, Object entity) {
+        EntityPersister persister = session.getEntityPersister(null, entity);
+        Mapping mapping =
+                mappings.computeIfAbsent(persister.getEntityName(), name -> mapping(persister));
+        Object value = isId(persister) ? entity : persister.getPropertyValue(entity, attribute);
+        if (value == null && mapping.isTenantId()) {
+            // Hibernate may fill the attribute only after it has generated the number.
+            value = session.getTenantIdentifierValue();
+        }
+        String text = value == null ? null : mapping.form().text(value, session);
+        if (text == null) {
+            throw new HibernateException(
+                    where
+                            + ": the "
+                            + role.element()
+                            + " attribute \""
+                            + attribute
+                            + "\" "
+                            + (value == null
+                                    ? "must not be null"
+                                    : isId(persister)
+                                            ? "must not be null or unassigned; use an id that is known before the insert"
+                                            : "refers to an entity that has no id yet; persist that entity first"));
+        }
+        return text;
+    }
+
+    private Mapping mapping(EntityPersister entity) {
+        Type type = isId(entity) ? entity.getIdentifierType() : propertyType(entity);
+        List<Member> members = AnnotatedMember.declaring(entity.getMappedClass(), attribute);
+        if (role == Role.DATE) {
+            checkIsDate(type, members);
+            return new Mapping(
+                    (value, session) ->
+                            dateText(isId(entity) ? entity.getIdentifier(value, session) : value),
+                    false);
+        }
+        KeyForm form = isId(entity) ? KeyForm.ofId(entity) : KeyForm.of(type, entity.getFactory());
+        if (form == null) {
+            throw new MappingException(
+                    subject()
+                            + " has the type "
+                            + type.getReturnedClass().getTypeName()
+                            + (type.isEntityType() ? ", whose id" : ", which")
+                            + " has no stable text form, so "
+                            + (role == Role.KEY
+                                    ? "a retry could get a second number"
+                                    : "one series could get several counters")
+                            + ". Use a String, a number, a UUID, byte[], a java.time type, or a class whose"
+                            + " toString() depends only on its value");
+        }
+        boolean isTenantId =
+                role == Role.SERIES
+                        && members.stream()
+                                .anyMatch(
+                                        each ->
+                                                ((AnnotatedElement) each)
+                                                        .isAnnotationPresent(TenantId.class));
+        return new Mapping(form, isTenantId);
+    }
+
+    /**
+     * Hibernate's type does not tell java.sql.Date from java.util.Date, but the declaration does.
+     */
+    private void checkIsDate(Type type, List<Member> members) {
+        Class<?> declared =
+                members.isEmpty() ? type.getReturnedClass() : Definition.type(members.get(0));
+        if (type.getReturnedClass() != LocalDate.class && declared != java.sql.Date.class) {
+            throw new MappingException(
+                    subject()
+                            + " has the type "
+                            + declared.getTypeName()
+                            + ", which does not identify one calendar day in every time zone; use a LocalDate or a java.sql.Date");
+        }
+    }
+
+    private static @Nullable String dateText(@Nullable Object date) {
+        return date == null ? null : date.toString();
+    }
+
+    private boolean isId(EntityPersister entity) {
+        return attribute.equals(entity.getIdentifierPropertyName());
+    }
+
+    private Type propertyType(EntityPersister entity) {
+        int index = List.of(entity.getPropertyNames()).indexOf(attribute);
+        if (index < 0) {
+            throw new MappingException(
+                    subject() + " is not an attribute of " + entity.getEntityName());
+        }
+        return entity.getPropertyTypes()[index];
+    }
+
+    private String subject() {
+        return where + ": the " + role.element() + " \"" + attribute + '"';
+    }
+}
