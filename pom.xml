@@ -838,7 +838,6 @@
         <module>jdbc-driver/tests/spring/boot-4.0</module>
         <module>examples/quickstart</module>
         <module>examples/harness</module>
-        <module>examples/invoices</module>
       </modules>
     </profile>
     <profile>
@@ -854,6 +853,7 @@
         <module>jdbc-driver/tests/hibernate</module>
         <module>jdbc-driver/tests/spring/boot-3.5</module>
         <module>examples/spring-boot</module>
+        <module>examples/invoices</module>
         <module>examples/shards</module>
         <module>examples/column-default</module>
         <module>examples/fencing</module>

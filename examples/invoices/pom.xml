@@ -11,6 +11,8 @@
   <artifactId>nextval-example-invoices</artifactId>
   <name>Nextval example: invoices</name>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>
@@ -22,6 +24,48 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- Where Spring Boot and the root pom differ; see docs/decisions/dependencies.md. -->
+      <dependency>
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
+        <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-core</artifactId>
+        <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy</artifactId>
+        <version>1.18.14</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>7.0.2</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-jdbc</artifactId>
+        <version>7.0.10</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>${spring-boot-4.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
     </dependencies>
   </dependencyManagement>
   <dependencies>
@@ -30,8 +74,13 @@
       <artifactId>nextval-jdbc</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -53,20 +102,29 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The libraries that the program is run with. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- Annotations of the libraries' classes are not on the class path. -->
+            <arg>-Xlint:-classfile</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- One jar that runs by itself, beside the plain one. -->
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <version>${spring-boot-4.version}</version>
         <executions>
           <execution>
-            <id>libraries</id>
-            <phase>package</phase>
+            <id>application</id>
             <goals>
-              <goal>copy-dependencies</goal>
+              <goal>repackage</goal>
             </goals>
             <configuration>
-              <includeScope>runtime</includeScope>
-              <excludeGroupIds>io.nextval</excludeGroupIds>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <classifier>app</classifier>
+              <mainClass>io.nextval.examples.invoices.InvoicesApplication</mainClass>
             </configuration>
           </execution>
         </executions>
