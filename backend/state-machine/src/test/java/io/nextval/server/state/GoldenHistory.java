@@ -16,10 +16,11 @@ import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.sql.DataType;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
-
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -119,6 +120,8 @@ public final class GoldenHistory {
         return command.toString()
                 .replace("AsUserCommand[", "As[")
                 .replace("Command[", "[")
+                .replace(", numbering=" + Numbering.NONE, "")
+                .replace(", numbering=" + NumberingOptions.NONE, "")
                 .replace(", keepKeysSeconds=2592000, accounts=false", "")
                 .replace(", keepKeysSeconds=null, accounts=null", "");
     }

@@ -5,20 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.Batch;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.snapshot.SnapshotFormatException;
-
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 
 /**
  * Whatever the bytes are, they are a snapshot, and then this very one, or the format's exception.
  */
 class SnapshotFuzzTest {
     private static final byte[][] SNAPSHOTS = {
-        snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest()
+        snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest(), withCounters()
     };
 
     @Property(tries = 20_000)
@@ -69,6 +67,12 @@ class SnapshotFuzzTest {
         int body = bytes.length - SnapshotFormat.CHECKSUM_BYTES;
         ByteBuffer.wrap(bytes).putInt(body, SnapshotFormat.checksum(bytes, body));
         return bytes;
+    }
+
+    private static byte[] withCounters() {
+        GroupState state = GroupState.empty(1);
+        GoldenCounters.sequencer().forEach(state::apply);
+        return state.snapshot();
     }
 
     /** One in format 9, which has dates, skipped ranges and quotas. */

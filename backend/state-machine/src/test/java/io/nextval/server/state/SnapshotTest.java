@@ -8,13 +8,6 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.snapshot.SnapshotFormatException;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -22,6 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Timeout(60)
 public class SnapshotTest {
@@ -41,7 +39,8 @@ public class SnapshotTest {
                 arguments("catalog-blocks.txt", GoldenBlocks.catalog(), 5),
                 arguments("sequencer-databases.txt", GoldenDatabases.sequencer(), 6),
                 arguments("catalog-members.txt", GoldenMembers.catalog(), 7),
-                arguments("sequencer-drops.txt", GoldenDrops.sequencer(), 7));
+                arguments("sequencer-drops.txt", GoldenDrops.sequencer(), 7),
+                arguments("sequencer-counters.txt", GoldenCounters.sequencer(), 9));
     }
 
     private static int group(String file) {

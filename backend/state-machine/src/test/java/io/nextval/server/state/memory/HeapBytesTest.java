@@ -8,29 +8,29 @@ import static io.nextval.server.state.Requests.one;
 import static io.nextval.server.state.Requests.plain;
 import static io.nextval.server.state.Requests.readyGroup;
 import static io.nextval.server.state.Requests.register;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommentSequenceCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.GrantOnSequenceCommand;
+import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
+import io.nextval.sql.DataType;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
-
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
@@ -38,6 +38,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the state counts is at least what it takes of this JVM's heap, and not far above. */
 @Timeout(300)
@@ -89,6 +95,37 @@ class HeapBytesTest {
                     apply(createSequence(ticket(), "s" + i, MemoryBudgetTest.WITH_ACCOUNTS));
                     apply(numberFor("s" + i, "key"));
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void counters(boolean withAccounts) {
+        Numbering numbering = new Numbering(true, Numbering.Per.NONE, 1, "", "");
+        apply(
+                createSequence(
+                        ticket(),
+                        "s",
+                        new SequenceDefinition(
+                                DataType.BIGINT,
+                                1,
+                                1,
+                                1,
+                                9,
+                                false,
+                                1,
+                                true,
+                                60,
+                                withAccounts,
+                                numbering)));
+        assertCounted(
+                100_000,
+                NOISE_BYTES,
+                i ->
+                        apply(
+                                new OnCounterCommand(
+                                        new CounterChoice("tenant " + i, Days.NONE),
+                                        false,
+                                        new NextByNameCommand(ticket(), "public", "s", 1, true))));
     }
 
     @Test
