@@ -5,21 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-
-import org.yaml.snakeyaml.Yaml;
-
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.databind.node.StringNode;
-
+import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** An OpenAPI file as the judge of what a server answers. */
 final class Description {
@@ -61,6 +59,7 @@ final class Description {
         return at(all, "paths", path, method)
                 .path("parameters")
                 .valueStream()
+                .map(this::followed)
                 .filter(parameter -> parameter.get("in").asString().equals("query"))
                 .map(parameter -> parameter.get("name").asString())
                 .toList();
@@ -68,27 +67,32 @@ final class Description {
 
     /** Asserts that the file says that such an answer may come. */
     void check(String method, HttpResponse<String> answer) {
-        String path = path(answer.uri().getRawPath());
-        String status = String.valueOf(answer.statusCode());
+        check(
+                method,
+                answer.uri().getRawPath(),
+                answer.statusCode(),
+                answer.headers(),
+                answer.body());
+    }
+
+    /** The same for an answer that was read from a socket. */
+    void check(String method, String asked, int code, HttpHeaders headers, String text) {
+        String path = path(asked);
+        String status = String.valueOf(code);
         String what = method + " " + path + " " + status;
         JsonNode response = at(all, "paths", path, method, "responses").get(status);
-        assertThat(response).as("%s is in the file; it said %s", what, answer.body()).isNotNull();
+        assertThat(response).as("%s is in the file; it said %s", what, text).isNotNull();
         JsonNode described = followed(response);
         for (Map.Entry<String, JsonNode> header : described.path("headers").properties()) {
             if (header.getValue().path("required").asBoolean(false)) {
-                assertThat(answer.headers().firstValue(header.getKey())).as(what).isPresent();
+                assertThat(headers.firstValue(header.getKey())).as(what).isPresent();
             }
         }
-        String type = answer.headers().firstValue("content-type").orElse("").split(";", -1)[0];
+        String type = headers.firstValue("content-type").orElse("").split(";", -1)[0];
         JsonNode content = described.get("content").get(type);
         assertThat(content).as("%s of type %s", what, type).isNotNull();
-        JsonNode body =
-                type.startsWith("text/")
-                        ? StringNode.valueOf(answer.body())
-                        : JSON.readTree(answer.body());
-        assertThat(schema(content.get("schema")).validate(body))
-                .as("%s: %s", what, answer.body())
-                .isEmpty();
+        JsonNode body = type.startsWith("text/") ? StringNode.valueOf(text) : JSON.readTree(text);
+        assertThat(schema(content.get("schema")).validate(body)).as("%s: %s", what, text).isEmpty();
         unseen.remove(what);
     }
 

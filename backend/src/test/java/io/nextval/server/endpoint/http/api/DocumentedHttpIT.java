@@ -1,18 +1,12 @@
 package io.nextval.server.endpoint.http.api;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
-
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 /** Runs the examples of docs/http.md as they stand, but for the name of the host. */
 @Timeout(240)
@@ -103,15 +102,20 @@ final class DocumentedHttpIT {
             assertThat(run("bash", "-ec", block("Idempotency keys", "sh"))).isEqualTo("1\n");
 
             List<Map<String, String>> steps = new Yaml().load(block("GitHub Actions", "yaml"));
-            run("bash", "-ec", steps.get(0).get("run"));
+            run("bash", "-ec", requireNonNull(steps.get(0).get("run")));
             assertThat(directory.resolve("env")).as("the same commit").hasContent("BUILD=1");
 
             Map<String, Map<String, List<String>>> jobs = new Yaml().load(block("GitLab", "yaml"));
-            String script = jobs.get("build").get("script").get(0);
+            String script = requireNonNull(requireNonNull(jobs.get("build")).get("script")).get(0);
             assertThat(run("bash", "-ec", script + "\necho $BUILD")).isEqualTo("1\n");
 
             run("curl", "-fsS", "-X", "PUT", node + "/v1/sequences/orders");
             assertThat(run("python3", "-c", block("Python", "python"))).isEqualTo("1\n");
+
+            assertThat(run("bash", "-ec", block("Draw a formatted number", "sh")))
+                    .endsWith("\nINV/25-26/000001\n");
+            assertThat(run("bash", "-ec", block("Preview a formatted number", "sh")))
+                    .isEqualTo("INV/25-26/000002\n");
         }
     }
 

@@ -8,19 +8,12 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
-
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.URLEncoder;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +24,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +32,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Numbers over HTTP from a node that wants passwords, as it is beside its own page. Every answer is
@@ -132,14 +135,180 @@ final class SequenceApiIT {
         for (String path : description.paths()) {
             for (String method : description.methods(path)) {
                 call(nobody, method, path.replace("{sequence}", "few"));
+                refusalsOfHttp(method, path.replace("{sequence}", "few"));
             }
+        }
+        call("PUT", "/v1/sequences/single?maxvalue=2&start=2");
+        for (String operation :
+                List.of("GET peekcode", "POST nextcode", "GET peekcode", "POST nextcode")) {
+            String[] parts = operation.split(" ", -1);
+            call(parts[0], "/v1/sequences/single/" + parts[1], json);
+            call(parts[0], "/v1/sequences/single/" + parts[1] + "?on_date=x");
+            call(parts[0], "/v1/sequences/nothing/" + parts[1]);
         }
         String[] foreign = {"Sec-Fetch-Site", "cross-site"};
         call("PUT", "/v1/sequences/foreign", foreign);
         call("POST", "/v1/sequences/few/next", foreign);
+        call("POST", "/v1/sequences/few/nextcode", foreign);
         // Where others come from by name, and where nodes are lost: HttpCallsIT, LostMajorityIT.
+        // No request causes 500.
         assertThat(description.unseen())
-                .allMatch(what -> what.matches("GET .* 403|.* 50[34]"), "comes from elsewhere");
+                .allMatch(what -> what.matches("GET .* 403|.* 50[034]"), "comes from elsewhere");
+    }
+
+    /** Provokes the statuses that the port gives before it runs an operation. */
+    private void refusalsOfHttp(String method, String path) throws Exception {
+        description.check(method, boss.call("DELETE", path));
+        String start = method + " " + path;
+        String version = " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+        String large = "x".repeat(8_200);
+        for (String request :
+                List.of(
+                        start + version + "Content-Length: 8193\r\n\r\n",
+                        start + "?" + large + version + "\r\n",
+                        start
+                                + version
+                                + "Content-Type: application/json\r\nContent-Length: 2\r\n\r\n{}",
+                        start + version + "Cookie: " + large + "\r\n\r\n")) {
+            try (Socket socket = new Socket(node.httpAddress().host(), node.httpAddress().port())) {
+                socket.setSoTimeout(60_000);
+                socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+                // Every body here is one line. Reading beyond it could meet a reset.
+                BufferedReader answer =
+                        new BufferedReader(
+                                new InputStreamReader(
+                                        socket.getInputStream(), StandardCharsets.UTF_8));
+                int status = Integer.parseInt(answer.readLine().substring(9, 12));
+                Map<String, List<String>> headers = new HashMap<>();
+                for (String line = answer.readLine(); !line.isEmpty(); line = answer.readLine()) {
+                    String[] header = line.split(": ", 2);
+                    headers.put(header[0], List.of(header[1]));
+                }
+                description.check(
+                        method,
+                        path,
+                        status,
+                        HttpHeaders.of(headers, (name, value) -> true),
+                        answer.readLine());
+            }
+        }
+    }
+
+    @Test
+    void drawsAndPreviewsFormattedNumbersPerSeriesAndPeriod() throws Exception {
+        String inv = "/v1/sequences/inv";
+        String options =
+                "?with_series=true&per=year&starting_month=4&time_zone=asia/kolkata&format="
+                        + encoded("INV/{YY}-{EE}/{N:6}");
+        String fields =
+                "\"with_series\":true,\"per\":\"year\",\"starting_month\":4,\"time_zone\":\"Asia/Kolkata\",\"format\":\"INV/{YY}-{EE}/{N:6}\",";
+        assertThat(call("PUT", inv + options).body()).endsWith(fields + "\"counters\":0}\n");
+        assertThat(call("PUT", inv + options).statusCode()).isEqualTo(200);
+        assertThat(call("PUT", inv + "?per=year").body()).contains("exists with starting_month 4");
+        assertThat(call("PUT", inv + "?with_series=false").statusCode()).isEqualTo(409);
+
+        String march = "?series=acme&on_date=2026-03-31";
+        String april = "?series=acme&on_date=2026-04-01";
+        String[] json = {"Accept", "application/json"};
+        assertThat(call("GET", inv + "/peekcode" + march).body()).isEqualTo("INV/25-26/000001\n");
+        assertThat(call("POST", inv + "/nextcode" + march).body()).isEqualTo("INV/25-26/000001\n");
+        assertThat(call("POST", inv + "/next" + march, json).body()).isEqualTo("{\"value\":2}\n");
+        assertThat(call("POST", inv + "/nextcode" + march + "&key=k", json).body())
+                .isEqualTo("{\"code\":\"INV/25-26/000003\"}\n");
+        assertThat(call("POST", inv + "/nextcode" + april, "Idempotency-Key", "k").body())
+                .isEqualTo("INV/25-26/000003\n");
+        assertThat(call("POST", inv + "/next" + april + "&key=k").body()).isEqualTo("3\n");
+        assertThat(call("POST", inv + "/nextcode" + april).body()).isEqualTo("INV/26-27/000001\n");
+        assertThat(call("POST", inv + "/nextcode?series=today").body())
+                .matches("INV/\\d\\d-\\d\\d/000001\n");
+
+        sql(
+                "ALTER SEQUENCE inv CLOSE BEFORE '2026-04-01'",
+                "ALTER SEQUENCE inv NEW COUNTERS SKIP 5");
+        assertThat(call("POST", inv + "/nextcode" + march).statusCode()).isEqualTo(409);
+        for (String draw : List.of("next", "nextcode")) {
+            HttpResponse<String> skipped = call("POST", inv + "/" + draw + "?series=" + draw, json);
+            assertThat(skipped.body()).contains("6", "\"warning\"");
+            assertThat(skipped.headers().firstValue("Nextval-Warning").orElseThrow())
+                    .contains("01NV5");
+        }
+        String described = fields + "\"closed_before\":\"2026-04-01\",\"counters\":4}";
+        assertThat(call("GET", inv).body()).contains(described).doesNotContain("last_value");
+        assertThat(call("GET", "/v1/sequences").body()).contains(described);
+    }
+
+    private void sql(String... statements) throws Exception {
+        try (Connection connection =
+                        DriverManager.getConnection(
+                                "jdbc:nextval://" + node.clientAddress() + "/", "boss", PASSWORD);
+                Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    @Test
+    void aSeriesAndAFormatStayText() throws Exception {
+        String text = "<b>');DROP SEQUENCE odd;--\\\" ü?";
+        call("PUT", "/v1/sequences/odd?with_series=true&format=" + encoded(text + "{series}:{N}"));
+        String draw = "/v1/sequences/odd/nextcode?series=" + encoded(text);
+        HttpResponse<String> plain = call("POST", draw);
+        assertThat(plain.body()).isEqualTo(text + text + ":1\n");
+        assertThat(plain.headers().firstValue("content-type").orElseThrow())
+                .startsWith("text/plain");
+        assertThat(call("POST", draw, "Accept", "application/json").body())
+                .endsWith(":2\"}\n")
+                .doesNotContain("<");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "on_date=2026-01-01, series",
+        "series=&on_date=2026-01-01, series",
+        "series=a%00&on_date=2026-01-01, series",
+        "series=üüüüüüüüüüüüüüüüüüüüüüüüüüüüüüüü&on_date=2026-01-01, series",
+        "series=a&series=b, series",
+        "series=a, on_date",
+        "series=a&on_date=, on_date",
+        "series=a&on_date=2027-02-29, on_date",
+        "series=a&on_date=31.03.2026, on_date",
+        "series=a&on_date=2026-03-31T23:00:00Z, on_date",
+        "series=a&on_date=2026-01-01&count=2, count"
+    })
+    void aBadSeriesOrDateIsNamedAndDrawsNothing(String parameters, String field) throws Exception {
+        String strict = "/v1/sequences/strict";
+        call("PUT", strict + "?with_series=true&per=month");
+        String query = "?" + parameters.replace("ü", encoded("ü"));
+        for (HttpResponse<String> answer :
+                List.of(
+                        call("POST", strict + "/next" + query),
+                        call("POST", strict + "/nextcode" + query),
+                        call("POST", strict + "/nextcode" + query + "&key=k"),
+                        call("GET", strict + "/peekcode" + query))) {
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
+            assertThat(answer.body()).containsPattern("\"detail\":.*" + field + ".*\"sqlstate\"");
+        }
+        assertThat(call("GET", strict).body()).contains("\"counters\":0}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "per=week, per",
+        "starting_month=4, starting_month",
+        "per=year&starting_month=13, starting_month",
+        "time_zone=Mars, TIME ZONE",
+        "time_zone=, time_zone",
+        "format=x, FORMAT",
+        "format=%7BN%7D%00, FORMAT",
+        "per=day&format=%7BN%7D, FORMAT",
+        "with_series=true&cache=5, CACHE"
+    })
+    void aBadNumberingIsNamedAndCreatesNothing(String parameters, String field) throws Exception {
+        HttpResponse<String> answer = call("PUT", "/v1/sequences/unmade?" + parameters);
+        assertThat(answer.statusCode()).isEqualTo(400);
+        assertThat(answer.body()).contains(field);
+        assertThat(call("GET", "/v1/sequences/unmade").statusCode()).isEqualTo(404);
     }
 
     @Test

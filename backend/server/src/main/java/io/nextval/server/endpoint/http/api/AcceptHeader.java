@@ -1,10 +1,21 @@
 package io.nextval.server.endpoint.http.api;
 
+import io.nextval.server.endpoint.http.AuthorizedRequest;
+import io.nextval.server.endpoint.http.Json;
+import java.sql.SQLException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the Accept header. Stateless. */
 final class AcceptHeader {
     private AcceptHeader() {}
+
+    /** Returns the writer for a response in JSON, or null if the client prefers text. */
+    static @Nullable Json json(AuthorizedRequest request, Parameters parameters)
+            throws SQLException {
+        Json json = parameters.json();
+        return prefersJson(request.header("accept")) ? json : null;
+    }
 
     /**
      * Returns true if the client prefers JSON: it has the highest weight, or comes first among

@@ -3,6 +3,9 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.sql.DataType;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
@@ -10,9 +13,6 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.StatementText;
 import io.nextval.sql.statement.CreateSequence;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,6 +20,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code PUT /v1/sequences/NAME}. The request is idempotent: it also succeeds if the
@@ -35,12 +36,21 @@ final class CreateOperation {
 
     static HttpReply run(Connection connection, String text, Parameters parameters)
             throws SQLException {
-        parameters.allow(OPTIONS);
+        parameters.allow(Stream.concat(OPTIONS.stream(), NumberingFields.NAMES.stream()).toList());
         Json json = parameters.json();
         QualifiedName name = SequenceQueries.name(text);
         SequenceOptions options = options(parameters);
         SequenceDescription created;
         try {
+            if (options.numbering().zone() != null) {
+                // The parser corrects the case of a zone's name, as the cluster will.
+                options =
+                        ((CreateSequence)
+                                        Parser.parse(
+                                                StatementText.of(
+                                                        new CreateSequence(name, false, options))))
+                                .options();
+            }
             created = SequenceDescription.of(name, options.resolve());
         } catch (SqlException e) {
             throw ApiErrors.of(e);
@@ -76,7 +86,10 @@ final class CreateOperation {
                 bound(parameters.number("maxvalue")),
                 parameters.flag("cycle"),
                 parameters.number("cache"),
-                null);
+                null,
+                null,
+                null,
+                NumberingFields.options(parameters));
     }
 
     private static @Nullable DataType type(@Nullable String text) throws SQLException {
@@ -98,6 +111,9 @@ final class CreateOperation {
         DataType type = requested.dataType();
         Bound min = requested.minValue();
         Bound max = requested.maxValue();
+        NumberingOptions numbering = requested.numbering();
+        Numbering.Per per = numbering.per();
+        Numbering has = existing.numbering();
         return Stream.of(
                         new Option("type", type == null ? null : type.sqlName(), existing.type()),
                         new Option("start", requested.start(), existing.start()),
@@ -107,12 +123,27 @@ final class CreateOperation {
                         new Option(
                                 "maxvalue", max == null ? null : max.value(), existing.maxValue()),
                         new Option("cycle", requested.cycle(), existing.cycle()),
-                        new Option("cache", requested.cache(), existing.cache()))
+                        new Option("cache", requested.cache(), existing.cache()),
+                        new Option(NumberingFields.WITH_SERIES, numbering.series(), has.series()),
+                        new Option(
+                                NumberingFields.PER,
+                                per == null ? null : NumberingFields.text(per),
+                                NumberingFields.text(has.per())),
+                        new Option(
+                                NumberingFields.STARTING_MONTH,
+                                per == null ? null : (Integer) numbering.startMonth(),
+                                has.startMonth()),
+                        new Option(NumberingFields.TIME_ZONE, numbering.zone(), has.zone()),
+                        new Option(NumberingFields.FORMAT, numbering.format(), has.format()))
                 .filter(
                         option ->
                                 option.requested() != null
                                         && !option.requested().equals(option.existing()))
-                .map(option -> option.name() + " " + option.existing())
+                .map(
+                        option ->
+                                option.existing().equals("")
+                                        ? "no " + option.name()
+                                        : option.name() + " " + option.existing())
                 .findFirst()
                 .orElse(null);
     }

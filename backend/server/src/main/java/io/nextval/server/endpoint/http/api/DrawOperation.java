@@ -4,9 +4,6 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -15,6 +12,7 @@ import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code POST /v1/sequences/NAME/next}. Stateless; blocks on a gateway thread. */
 final class DrawOperation {
@@ -25,10 +23,19 @@ final class DrawOperation {
     static HttpReply run(Connection connection, String name, AuthorizedRequest request)
             throws SQLException {
         Parameters parameters = new Parameters(request.parameters());
-        parameters.allow(List.of(IdempotencyKey.PARAMETER, COUNT));
+        parameters.allow(
+                List.of(
+                        IdempotencyKey.PARAMETER,
+                        CounterArguments.SERIES,
+                        CounterArguments.DATE,
+                        COUNT));
         String key = IdempotencyKey.of(request, parameters);
         Long count = parameters.number(COUNT);
-        if (key != null && count != null) {
+        CounterArguments counter = CounterArguments.of(parameters);
+        if (!counter.isEmpty() && count != null) {
+            throw Parameters.invalid(
+                    "count cannot be combined with series or on_date; send one request per number");
+        } else if (key != null && count != null) {
             throw Parameters.invalid(
                     "count cannot be combined with an idempotency key; omit count, or"
                             + " send one request per key");
@@ -36,39 +43,28 @@ final class DrawOperation {
             throw Parameters.invalid(
                     "count must be between 1 and " + ServerLimits.HTTP_COUNT.value());
         }
-        Json body = parameters.json();
-        Json json = AcceptHeader.prefersJson(request.header("accept")) ? body : null;
-        if (key != null) {
-            return numberForKey(connection, name, key, json);
+        Json json = AcceptHeader.json(request, parameters);
+        if (count != null) {
+            List<Long> numbers = several(connection, name, count);
+            return json != null ? json(json, numbers, false, null) : text(numbers);
         }
-        List<Long> numbers = next(connection, name, count);
-        return json != null ? json(json, numbers, count == null, null) : text(numbers);
-    }
-
-    private static HttpReply numberForKey(
-            Connection connection, String name, String key, @Nullable Json json)
-            throws SQLException {
-        try (PreparedStatement draw = connection.prepareStatement("SELECT number_for(?, ?)")) {
-            draw.setString(1, name);
-            draw.setString(2, key);
+        try (PreparedStatement draw =
+                key == null
+                        ? counter.prepare(connection, "nextval(?", name)
+                        : counter.prepare(connection, "number_for(?, ?", name, key)) {
             List<Long> number = numbers(draw);
             SQLWarning warning = draw.getWarnings();
-            HttpReply answer = json != null ? json(json, number, true, warning) : text(number);
-            return warning == null
-                    ? answer
-                    : answer.with(WarningHeader.NAME, WarningHeader.of(warning));
+            return WarningHeader.add(
+                    json != null ? json(json, number, true, warning) : text(number), warning);
         }
     }
 
-    private static List<Long> next(Connection connection, String name, @Nullable Long count)
+    private static List<Long> several(Connection connection, String name, long count)
             throws SQLException {
-        String one = "SELECT nextval(?)";
-        String several = one + " FROM generate_series(1, ?)";
-        try (PreparedStatement draw = connection.prepareStatement(count == null ? one : several)) {
+        try (PreparedStatement draw =
+                connection.prepareStatement("SELECT nextval(?) FROM generate_series(1, ?)")) {
             draw.setString(1, name);
-            if (count != null) {
-                draw.setLong(2, count);
-            }
+            draw.setLong(2, count);
             return numbers(draw);
         }
     }

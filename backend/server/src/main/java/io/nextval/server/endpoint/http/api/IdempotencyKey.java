@@ -1,11 +1,9 @@
 package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.endpoint.http.AuthorizedRequest;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLDataException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the key of a call: the Idempotency-Key header or the parameter {@code key}. Stateless. */
 final class IdempotencyKey {
@@ -25,10 +23,7 @@ final class IdempotencyKey {
      */
     static @Nullable String of(AuthorizedRequest request, Parameters parameters)
             throws SQLDataException {
-        String parameter = parameters.text(PARAMETER);
-        if (parameter != null && parameter.isEmpty()) {
-            throw Parameters.invalid("key is empty: is the variable set?");
-        }
+        String parameter = parameters.nonEmptyText(PARAMETER);
         List<String> headers = headers(request);
         if (headers.isEmpty()) {
             return parameter;

@@ -3,15 +3,13 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.text.NearestName;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of one call. What is wrong with them is an error 22023. */
 final class Parameters {
@@ -47,6 +45,18 @@ final class Parameters {
     @Nullable String text(String name) {
         List<String> values = given.get(name);
         return values == null ? null : values.get(0);
+    }
+
+    /**
+     * Returns the text, or null if it is absent. Refuses an empty one, which an unset variable
+     * gives.
+     */
+    @Nullable String nonEmptyText(String name) throws SQLDataException {
+        String text = text(name);
+        if (text != null && text.isEmpty()) {
+            throw invalid(name + " is empty: is the variable set?");
+        }
+        return text;
     }
 
     /** The whole number, null if it was not said. */

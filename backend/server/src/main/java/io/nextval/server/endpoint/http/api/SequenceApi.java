@@ -9,7 +9,6 @@ import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
 import io.nextval.sql.SqlState;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -118,13 +117,20 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                             connection -> SequenceQueries.get(connection, path.get(1), parameters),
                             "PUT",
                             connection -> CreateOperation.run(connection, path.get(1), parameters));
-            case 3 ->
-                    path.get(2).equals("next")
-                            ? Map.of(
-                                    "POST",
-                                    connection ->
-                                            DrawOperation.run(connection, path.get(1), request))
-                            : Map.of();
+            case 3 -> calls(path.get(1), path.get(2), request);
+            default -> Map.of();
+        };
+    }
+
+    private static Map<String, Operation> calls(
+            String name, String call, AuthorizedRequest request) {
+        return switch (call) {
+            case "next" ->
+                    Map.of("POST", connection -> DrawOperation.run(connection, name, request));
+            case "nextcode" ->
+                    Map.of("POST", connection -> CodeOperation.draw(connection, name, request));
+            case "peekcode" ->
+                    Map.of("GET", connection -> CodeOperation.peek(connection, name, request));
             default -> Map.of();
         };
     }

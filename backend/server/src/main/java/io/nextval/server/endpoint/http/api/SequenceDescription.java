@@ -1,20 +1,22 @@
 package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-
+import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
  *
  * @param lastValue null if no number has been drawn, or if the user may not read it
+ * @param closedBefore the first open date; null if none is closed
+ * @param counters how many it has; null for a sequence without counters, or if the user may not
+ *     read it
  */
 record SequenceDescription(
         QualifiedName name,
@@ -25,11 +27,18 @@ record SequenceDescription(
         long maxValue,
         boolean cycle,
         long cache,
-        @Nullable Long lastValue) {
+        @Nullable Long lastValue,
+        Numbering numbering,
+        @Nullable String closedBefore,
+        @Nullable Long counters) {
     /** The columns of {@code nextval.sequences} that {@link #read} requires. */
     static final String COLUMNS =
             "schema, name, data_type, start_value, increment, min_value, max_value, cycle, cache,"
                     + " last_value";
+
+    /** Further columns that {@link #read} uses. Nodes of older releases lack them. */
+    static final String NUMBERING_COLUMNS =
+            String.join(", ", NumberingFields.NAMES) + ", closed_before, counters";
 
     /** Describes a sequence that was just created. */
     static SequenceDescription of(QualifiedName name, SequenceDefinition definition) {
@@ -42,13 +51,21 @@ record SequenceDescription(
                 definition.maxValue(),
                 definition.cycle(),
                 definition.cache(),
-                null);
+                null,
+                definition.numbering(),
+                null,
+                definition.numbering().hasCounters() ? (Long) 0L : null);
     }
 
     /** Reads the current row. */
     static SequenceDescription read(ResultSet row) throws SQLException {
         long last = row.getLong("last_value");
         boolean unknown = row.wasNull();
+        ResultSetMetaData columns = row.getMetaData();
+        boolean numbered = false;
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+            numbered |= columns.getColumnLabel(i).equals(NumberingFields.FORMAT);
+        }
         return new SequenceDescription(
                 new QualifiedName(row.getString("schema"), row.getString("name")),
                 row.getString("data_type"),
@@ -58,7 +75,10 @@ record SequenceDescription(
                 row.getLong("max_value"),
                 row.getBoolean("cycle"),
                 row.getLong("cache"),
-                unknown ? null : last);
+                unknown ? null : last,
+                numbered ? NumberingFields.read(row) : Numbering.NONE,
+                numbered ? row.getString("closed_before") : null,
+                numbered ? row.getObject("counters", Long.class) : null);
     }
 
     void writeFields(JsonGenerator json) throws IOException {
@@ -73,5 +93,12 @@ record SequenceDescription(
         json.writeNumberField("maxvalue", maxValue);
         json.writeBooleanField("cycle", cycle);
         json.writeNumberField("cache", cache);
+        NumberingFields.write(json, numbering);
+        if (closedBefore != null) {
+            json.writeStringField("closed_before", closedBefore);
+        }
+        if (counters != null) {
+            json.writeNumberField("counters", counters);
+        }
     }
 }

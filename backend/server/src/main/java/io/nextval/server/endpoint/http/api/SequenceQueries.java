@@ -5,11 +5,9 @@ import io.nextval.server.endpoint.http.Json;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
 import io.nextval.sql.StatementText;
 import io.nextval.sql.statement.Show;
-
-import org.jspecify.annotations.Nullable;
-
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -20,6 +18,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements the GET requests that list and describe sequences. Stateless; blocks on a gateway
@@ -66,12 +65,28 @@ final class SequenceQueries {
 
     static HttpReply list(Connection connection, Parameters parameters) throws SQLException {
         parameters.allow(List.of(AFTER));
+        try {
+            return list(
+                    connection,
+                    parameters,
+                    SequenceDescription.COLUMNS + ", " + SequenceDescription.NUMBERING_COLUMNS);
+        } catch (SQLException e) {
+            if (!SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
+                throw e;
+            }
+            // During a rolling upgrade, a node of an older release may have answered.
+            return list(connection, parameters, SequenceDescription.COLUMNS);
+        }
+    }
+
+    private static HttpReply list(Connection connection, Parameters parameters, String columns)
+            throws SQLException {
         String after = parameters.text(AFTER);
         List<SequenceDescription> found = new ArrayList<>();
         String warning;
         String sql =
                 "SELECT "
-                        + SequenceDescription.COLUMNS
+                        + columns
                         + " FROM nextval.sequences"
                         + (after == null ? "" : " WHERE schema > ? OR schema = ? AND name > ?")
                         + " ORDER BY schema, name LIMIT "

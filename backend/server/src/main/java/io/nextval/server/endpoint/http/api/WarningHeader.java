@@ -1,8 +1,10 @@
 package io.nextval.server.endpoint.http.api;
 
+import io.nextval.server.endpoint.http.HttpReply;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLWarning;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a warning as a response header: a Display String of RFC 9651 with its SQLSTATE. */
 final class WarningHeader {
@@ -12,6 +14,11 @@ final class WarningHeader {
     private static final int CHARS_MAX = 1_000;
 
     private WarningHeader() {}
+
+    /** Returns the reply with the header, if there is a warning. */
+    static HttpReply add(HttpReply reply, @Nullable SQLWarning warning) {
+        return warning == null ? reply : reply.with(NAME, of(warning));
+    }
 
     /** Returns printable ASCII, whatever user text the message has. */
     static String of(SQLWarning warning) {

@@ -28,21 +28,14 @@ paths:
       operationId: next
       summary: Draws the next number, or several.
       parameters:
-        - name: key
-          in: query
-          description: >
-            An idempotency key, such as a commit hash. The same key returns the same number, so a
-            retry is safe. Keys expire after 30 days, unless the sequence sets KEEP KEYS.
-          schema: { type: string, minLength: 1 }
-        - name: Idempotency-Key
-          in: header
-          description: >
-            The same as `key`, in printable ASCII: a quoted string (RFC 8941) or the bare key. If
-            both are sent, they must be equal.
-          schema: { type: string, minLength: 1, pattern: "^[ -~]+$" }
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/series"
+        - $ref: "#/components/parameters/onDate"
         - name: count
           in: query
-          description: How many numbers to draw, all or none. Cannot be combined with a key.
+          description: >
+            How many numbers to draw, all or none. Cannot be combined with a key, a series or a date.
           schema: { type: integer, minimum: 1, maximum: 10000 }
       requestBody:
         content:
@@ -53,15 +46,17 @@ paths:
               additionalProperties: false
               properties:
                 key: { type: string, minLength: 1 }
+                series: { type: string, minLength: 1 }
+                on_date: { type: string, format: date }
                 count: { type: integer, minimum: 1, maximum: 10000 }
       responses:
         "200":
           description: One number per line, or JSON if the Accept header prefers it.
-          headers:
+          headers: &warning
             Nextval-Warning:
               description: >
-                Present if the key's number is void. A Display String (RFC 9651) with the
-                parameter `sqlstate`.
+                Present if the key's number is void, or if a new counter skipped the margin of a
+                restore. A Display String (RFC 9651) with the parameter `sqlstate`.
               schema: { type: string }
           content:
             text/plain:
@@ -76,7 +71,7 @@ paths:
                       value: { $ref: "#/components/schemas/number" }
                       warning:
                         type: string
-                        description: Present if the key's number is void.
+                        description: The text of the Nextval-Warning header.
                   - type: object
                     description: Returned if the request has a count.
                     required: [values]
@@ -89,11 +84,103 @@ paths:
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
         "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
         "409":
-          description: The sequence has too few numbers left. None was drawn.
+          description: Too few numbers are left, or the date is closed. None was drawn.
           content: &problem
             application/problem+json:
               schema: { $ref: "#/components/schemas/problem" }
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
+        "503": { $ref: "#/components/responses/busy" }
+        "504": { $ref: "#/components/responses/unknown" }
+
+  /v1/sequences/{sequence}/nextcode:
+    parameters:
+      - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
+    post:
+      operationId: nextCode
+      summary: Draws the next number, and returns it in the sequence's format.
+      parameters:
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/series"
+        - $ref: "#/components/parameters/onDate"
+      requestBody:
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              description: The same parameters.
+              additionalProperties: false
+              properties:
+                key: { type: string, minLength: 1 }
+                series: { type: string, minLength: 1 }
+                on_date: { type: string, format: date }
+      responses:
+        "200":
+          description: The text and a line feed, or JSON if the Accept header prefers it.
+          headers: *warning
+          content: &code
+            text/plain:
+              schema: { type: string }
+            application/json:
+              schema:
+                type: object
+                required: [code]
+                additionalProperties: false
+                properties:
+                  code: { type: string, examples: [INV/26-27/000042] }
+                  warning:
+                    type: string
+                    description: The text of the Nextval-Warning header.
+        "400": { $ref: "#/components/responses/bad" }
+        "401": { $ref: "#/components/responses/login" }
+        "403": { $ref: "#/components/responses/forbidden" }
+        "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
+        "409":
+          description: No number is left, or the date is closed. None was drawn.
+          content: *problem
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
+        "503": { $ref: "#/components/responses/busy" }
+        "504": { $ref: "#/components/responses/unknown" }
+
+  /v1/sequences/{sequence}/peekcode:
+    parameters:
+      - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
+    get:
+      operationId: peekCode
+      summary: Returns the text that a draw would return now. Draws and reserves nothing.
+      parameters:
+        - $ref: "#/components/parameters/series"
+        - $ref: "#/components/parameters/onDate"
+      responses:
+        "200":
+          description: The text and a line feed, or JSON if the Accept header prefers it.
+          content: *code
+        "400": { $ref: "#/components/responses/bad" }
+        "401": { $ref: "#/components/responses/login" }
+        "403": { $ref: "#/components/responses/forbidden" }
+        "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
+        "409":
+          description: No number is left, or the date is closed.
+          content: *problem
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
         "503": { $ref: "#/components/responses/busy" }
         "504": { $ref: "#/components/responses/unknown" }
 
@@ -114,6 +201,12 @@ paths:
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
         "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
         "503": { $ref: "#/components/responses/busy" }
         "504": { $ref: "#/components/responses/unknown" }
     put:
@@ -142,6 +235,26 @@ paths:
         - name: cache
           in: query
           schema: { type: integer, format: int64, minimum: 1, default: 1 }
+        - name: with_series
+          in: query
+          description: Whether each series has its own counters.
+          schema: { type: boolean, default: false }
+        - name: per
+          in: query
+          description: The period that has its own counter.
+          schema: { type: string, enum: [year, month, day] }
+        - name: starting_month
+          in: query
+          description: The month in which the fiscal year begins. Requires `per=year`.
+          schema: { type: integer, minimum: 1, maximum: 12, default: 1 }
+        - name: time_zone
+          in: query
+          description: The zone of today's date, such as `Europe/Berlin`.
+          schema: { type: string, minLength: 1 }
+        - name: format
+          in: query
+          description: The text of a number, such as `INV-{YYYY}-{N:6}`.
+          schema: { type: string, minLength: 1 }
       responses:
         "200":
           description: The sequence already exists with these options.
@@ -153,9 +266,15 @@ paths:
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
         "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
         "409":
           description: The sequence already exists with different options.
           content: *problem
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
         "503": { $ref: "#/components/responses/busy" }
         "504": { $ref: "#/components/responses/unknown" }
 
@@ -194,6 +313,12 @@ paths:
         "400": { $ref: "#/components/responses/bad" }
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
+        "405": { $ref: "#/components/responses/method" }
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
         "503": { $ref: "#/components/responses/busy" }
         "504": { $ref: "#/components/responses/unknown" }
 
@@ -217,6 +342,34 @@ components:
         With `string`, a JSON response has its numbers in quotes, because JavaScript rounds
         numbers above 2^53.
       schema: { type: string, enum: [number, string], default: number }
+    key:
+      name: key
+      in: query
+      description: >
+        An idempotency key, such as a commit hash. The same key returns the same number, so a
+        retry is safe. Keys expire after 30 days, unless the sequence sets KEEP KEYS.
+      schema: { type: string, minLength: 1 }
+    idempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: >
+        The same as `key`, in printable ASCII: a quoted string (RFC 8941) or the bare key. If
+        both are sent, they must be equal.
+      schema: { type: string, minLength: 1, pattern: "^[ -~]+$" }
+    series:
+      name: series
+      in: query
+      description: >
+        The series, such as a tenant: 1 to 63 bytes, compared exactly. Required if the sequence is
+        defined WITH SERIES, and refused otherwise.
+      schema: { type: string, minLength: 1 }
+    onDate:
+      name: on_date
+      in: query
+      description: >
+        The date of the document. It selects the period and fills the date fields of the format.
+        The default is today in the sequence's time zone.
+      schema: { type: string, format: date }
   schemas:
     number:
       description: A string only in the response to a request with `numbers=string`.
@@ -233,7 +386,9 @@ components:
           description: Schema and name as they are written in SQL.
         last_value:
           allOf: [{ $ref: "#/components/schemas/number" }]
-          description: Absent if no number has been drawn, or if the user may not read it.
+          description: >
+            Absent if no number has been drawn, if the sequence has counters, or if the user may
+            not read it.
         type: { enum: [smallint, integer, bigint] }
         start: { $ref: "#/components/schemas/number" }
         increment: { $ref: "#/components/schemas/number" }
@@ -241,6 +396,22 @@ components:
         maxvalue: { $ref: "#/components/schemas/number" }
         cycle: { type: boolean }
         cache: { $ref: "#/components/schemas/number" }
+        with_series:
+          const: true
+          description: Like the following options, absent unless it is set.
+        per: { enum: [year, month, day] }
+        starting_month: { $ref: "#/components/schemas/number" }
+        time_zone: { type: string }
+        format: { type: string }
+        closed_before:
+          type: string
+          format: date
+          description: The first date that is still open.
+        counters:
+          allOf: [{ $ref: "#/components/schemas/number" }]
+          description: >
+            How many counters the sequence has. Absent for a sequence without series and dates, or
+            if the user may not read it.
     problem:
       type: object
       description: Problem details, as in RFC 9457.
@@ -269,6 +440,31 @@ components:
       content: *problem
     missing:
       description: The sequence or schema does not exist.
+      content: *problem
+    method:
+      description: The request used a method that this path does not accept.
+      headers:
+        Allow:
+          description: The methods that the path accepts.
+          required: true
+          schema: { type: string }
+      content: *problem
+    largeBody:
+      description: The body exceeds 8,192 bytes.
+      content: *problem
+    longUrl:
+      description: The request line exceeds 8,192 bytes.
+      content: &text
+        text/plain:
+          schema: { type: string }
+    notForm:
+      description: The body is not of type application/x-www-form-urlencoded.
+      content: *problem
+    largeHeaders:
+      description: The headers exceed 8,192 bytes.
+      content: *text
+    internal:
+      description: An internal error; see the node's log. The request may have been executed.
       content: *problem
     busy:
       description: The request was not executed. A retry is safe.

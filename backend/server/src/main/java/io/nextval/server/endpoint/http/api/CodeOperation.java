@@ -1,0 +1,68 @@
+package io.nextval.server.endpoint.http.api;
+
+import io.nextval.server.endpoint.http.AuthorizedRequest;
+import io.nextval.server.endpoint.http.HttpReply;
+import io.nextval.server.endpoint.http.Json;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@code POST /v1/sequences/NAME/nextcode} and {@code GET /v1/sequences/NAME/peekcode}.
+ * Stateless; blocks on a gateway thread.
+ */
+final class CodeOperation {
+    private CodeOperation() {}
+
+    static HttpReply draw(Connection connection, String name, AuthorizedRequest request)
+            throws SQLException {
+        Parameters parameters = new Parameters(request.parameters());
+        parameters.allow(
+                List.of(IdempotencyKey.PARAMETER, CounterArguments.SERIES, CounterArguments.DATE));
+        String key = IdempotencyKey.of(request, parameters);
+        Json json = AcceptHeader.json(request, parameters);
+        CounterArguments counter = CounterArguments.of(parameters);
+        try (PreparedStatement call =
+                key == null
+                        ? counter.prepare(connection, "nextcode(?", name)
+                        : counter.prepare(connection, "nextcode(?, key => ?", name, key)) {
+            return reply(call, json);
+        }
+    }
+
+    static HttpReply peek(Connection connection, String name, AuthorizedRequest request)
+            throws SQLException {
+        Parameters parameters = new Parameters(request.parameters());
+        parameters.allow(List.of(CounterArguments.SERIES, CounterArguments.DATE));
+        Json json = AcceptHeader.json(request, parameters);
+        try (PreparedStatement call =
+                CounterArguments.of(parameters).prepare(connection, "peekcode(?", name)) {
+            return reply(call, json);
+        }
+    }
+
+    private static HttpReply reply(PreparedStatement call, @Nullable Json json)
+            throws SQLException {
+        try (ResultSet row = call.executeQuery()) {
+            row.next();
+            String code = row.getString(1);
+            SQLWarning warning = call.getWarnings();
+            Json.Fields fields =
+                    out -> {
+                        out.writeStringField("code", code);
+                        if (warning != null) {
+                            out.writeStringField("warning", String.valueOf(warning.getMessage()));
+                        }
+                    };
+            return WarningHeader.add(
+                    json == null
+                            ? HttpReply.text(200, code)
+                            : HttpReply.ok(HttpReply.JSON, json.object(fields) + "\n"),
+                    warning);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.nextval.server.endpoint.http.api;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options WITH SERIES, PER, TIME ZONE and FORMAT as request parameters and JSON fields.
+ * Stateless.
+ */
+final class NumberingFields {
+    static final String WITH_SERIES = "with_series";
+    static final String PER = "per";
+    static final String STARTING_MONTH = "starting_month";
+    static final String TIME_ZONE = "time_zone";
+    static final String FORMAT = "format";
+
+    /** The parameters, fields and columns of {@code nextval.sequences} all have these names. */
+    static final List<String> NAMES = List.of(WITH_SERIES, PER, STARTING_MONTH, TIME_ZONE, FORMAT);
+
+    private NumberingFields() {}
+
+    static NumberingOptions options(Parameters parameters) throws SQLException {
+        Numbering.Per per = per(parameters.text(PER));
+        Long month = parameters.number(STARTING_MONTH);
+        if (month != null && per != Numbering.Per.YEAR) {
+            throw Parameters.invalid("starting_month requires per=year");
+        } else if (month != null && (month < 1 || month > 12)) {
+            throw Parameters.invalid("starting_month must be between 1 and 12, not " + month);
+        }
+        return new NumberingOptions(
+                parameters.flag(WITH_SERIES),
+                per,
+                month == null ? 1 : month.intValue(),
+                parameters.nonEmptyText(TIME_ZONE),
+                parameters.nonEmptyText(FORMAT));
+    }
+
+    private static Numbering.@Nullable Per per(@Nullable String text) throws SQLException {
+        if (text == null) {
+            return null;
+        }
+        return switch (text) {
+            case "year" -> Numbering.Per.YEAR;
+            case "month" -> Numbering.Per.MONTH;
+            case "day" -> Numbering.Per.DAY;
+            default ->
+                    throw Parameters.invalid("per must be year, month or day, not \"" + text + '"');
+        };
+    }
+
+    static String text(Numbering.Per per) {
+        return per.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Reads the current row of {@code nextval.sequences}. */
+    static Numbering read(ResultSet row) throws SQLException {
+        return new Numbering(
+                row.getBoolean(WITH_SERIES),
+                Objects.requireNonNullElse(per(row.getString(PER)), Numbering.Per.NONE),
+                Math.max(1, row.getInt(STARTING_MONTH)),
+                Objects.requireNonNullElse(row.getString(TIME_ZONE), ""),
+                Objects.requireNonNullElse(row.getString(FORMAT), ""));
+    }
+
+    /** Writes the options that are set, so a plain sequence has none of these fields. */
+    static void write(JsonGenerator json, Numbering numbering) throws IOException {
+        if (numbering.series()) {
+            json.writeBooleanField(WITH_SERIES, true);
+        }
+        if (numbering.per() != Numbering.Per.NONE) {
+            json.writeStringField(PER, text(numbering.per()));
+        }
+        if (numbering.per() == Numbering.Per.YEAR) {
+            json.writeNumberField(STARTING_MONTH, numbering.startMonth());
+        }
+        if (!numbering.zone().isEmpty()) {
+            json.writeStringField(TIME_ZONE, numbering.zone());
+        }
+        if (!numbering.format().isEmpty()) {
+            json.writeStringField(FORMAT, numbering.format());
+        }
+    }
+}
