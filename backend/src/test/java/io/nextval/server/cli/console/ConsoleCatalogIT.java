@@ -4,7 +4,6 @@ import static io.nextval.server.cli.console.TypedConsole.CTRL_D;
 import static io.nextval.server.cli.console.TypedConsole.PROMPT;
 
 import io.nextval.server.cli.connect.Target;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -77,6 +76,51 @@ final class ConsoleCatalogIT {
                     .tabUntil("nt ")
                     .type("usage on sequence kept to completer;\r")
                     .see("GRANT\n");
+            console.see(PROMPT).type(CTRL_D).awaitEnd();
+        }
+    }
+
+    @Test
+    void completesAndDescribesSeries() throws Exception {
+        try (TypedConsole console = new TypedConsole(MEMORY, null)) {
+            console.see(PROMPT)
+                    .type("create sequence yearly with seri")
+                    .tabUntil("es ")
+                    .type("per y")
+                    .tabUntil("ear ");
+            console.type("starti")
+                    .tabUntil("ng ")
+                    .type("month 4 form")
+                    .tabUntil("at ")
+                    .type("'{YYYY}-{N:2}';\r")
+                    .see("CREATE SEQUENCE\n");
+            console.see(PROMPT)
+                    .type("select nextc")
+                    .tabUntil("ode")
+                    .type("('yearly', s")
+                    .tabUntil("eries => ");
+            console.type("'a, (b', o")
+                    .tabUntil("n_date => ")
+                    .type("'2026-03-31', ")
+                    .tabUntil("key => ")
+                    .type("'k');\r")
+                    .see("2025-01");
+            console.see(PROMPT)
+                    .type("alter sequence yearly clo")
+                    .tabUntil("se ")
+                    .type("bef")
+                    .tabUntil("ore ")
+                    .type("'2025-01-01';\r")
+                    .see("ALTER SEQUENCE\n");
+            console.see(PROMPT)
+                    .type("select period_end from nextval.ser")
+                    .tabUntil("ies ")
+                    .type(";\r")
+                    .see("2026-03-31");
+            console.see(PROMPT)
+                    .type("\\d yearly\r")
+                    .see("Series, period and format")
+                    .see("{YYYY}-{N:2}");
             console.see(PROMPT).type(CTRL_D).awaitEnd();
         }
     }

@@ -1,17 +1,17 @@
 package io.nextval.server.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.nextval.server.query.view.CatalogView;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
+import io.nextval.sql.CodeFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** {@code \\h} knows whatever the manual shows. */
 @Timeout(60)
@@ -47,5 +47,42 @@ final class HelpTextTest {
                 .allSatisfy(
                         name -> assertThat(HelpText.statement(name)).startsWith("View " + name));
         assertThat(HelpText.statement("pg_sequences")).contains("last_value int8");
+    }
+
+    @Test
+    void everyFunctionThatSelectsACounterShowsItsArguments() {
+        assertThat(
+                        List.of(
+                                "nextcode",
+                                "peekcode",
+                                "nextval",
+                                "number_for",
+                                "setval",
+                                "advance",
+                                "settle",
+                                "void",
+                                "settled",
+                                "forget"))
+                .allSatisfy(
+                        name ->
+                                assertThat(HelpText.statement(name))
+                                        .contains(name + "(", "series =>", "on_date =>"));
+        assertThat(HelpText.statement("create sequence"))
+                .contains("WITH SERIES", "STARTING MONTH", "TIME ZONE", "FORMAT");
+        assertThat(HelpText.statement("alter sequence"))
+                .contains(
+                        "CLOSE BEFORE", "ADVANCE COUNTERS", "NEW COUNTERS SKIP", "QUOTA COUNTERS");
+    }
+
+    @Test
+    void theHelpOfFormatListsEveryFieldThatTheParserKnows() {
+        String known =
+                catchThrowable(() -> CodeFormat.of("{x}"))
+                        .toString()
+                        .split("the fields are", -1)[1];
+        assertThat(Pattern.compile("\\{\\w+").matcher(known).results())
+                .hasSizeGreaterThan(10)
+                .allSatisfy(
+                        field -> assertThat(HelpText.statement("format")).contains(field.group()));
     }
 }

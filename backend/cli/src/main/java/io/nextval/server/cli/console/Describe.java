@@ -1,5 +1,6 @@
 package io.nextval.server.cli.console;
 
+import io.nextval.sql.SqlState;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,6 +23,14 @@ final class Describe {
                     + " last_value AS \"Last value\""
                     + FROM;
 
+    private static final String NUMBERED =
+            " FROM nextval.sequences WHERE schema = ? AND name = ? AND (with_series OR per IS NOT NULL"
+                    + " OR time_zone IS NOT NULL OR format IS NOT NULL)";
+    private static final String NUMBERING =
+            "SELECT with_series AS \"Series?\", per AS \"Per\", starting_month AS \"Starting month\","
+                    + " time_zone AS \"Time zone\", format AS \"Format\","
+                    + " closed_before AS \"Closed before\", counters AS \"Counters\""
+                    + NUMBERED;
     private static final String SCHEMAS =
             "SELECT schema_name AS \"Name\" FROM information_schema.schemata WHERE schema_name NOT"
                     + " IN ('information_schema', 'pg_catalog', 'nextval') AND ";
@@ -66,8 +75,30 @@ final class Describe {
                             one,
                             " ".repeat(20) + "Sequence \"" + String.join(".", one) + "\"",
                             "");
+            if (isNumbered(one)) {
+                done &=
+                        session.run(
+                                NUMBERING, one, " ".repeat(20) + "Series, period and format", "");
+            }
         }
         return done;
+    }
+
+    /** Whether the sequence has any of the options WITH SERIES, PER, TIME ZONE and FORMAT. */
+    private boolean isNumbered(List<String> name) throws SQLException {
+        try (PreparedStatement statement =
+                session.connection().prepareStatement("SELECT 1" + NUMBERED)) {
+            statement.setString(1, name.get(0));
+            statement.setString(2, name.get(1));
+            try (ResultSet row = statement.executeQuery()) {
+                return row.next();
+            }
+        } catch (SQLException e) {
+            if (SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
+                return false; // a node of an older release
+            }
+            throw e;
+        }
     }
 
     /** Schema and name of each. */

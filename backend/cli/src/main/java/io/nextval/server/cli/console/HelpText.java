@@ -116,7 +116,8 @@ final class HelpText {
                       | CACHE n | NO CACHE | ORDER | NO ORDER | CYCLE | NO CYCLE
                       | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS
                       | WITH SERIES | PER { YEAR [STARTING MONTH m] | MONTH | DAY }
-                      | TIME ZONE 'zone' | FORMAT 'format'
+                      | WITHOUT SERIES | NO PERIOD
+                      | TIME ZONE 'zone' | NO TIME ZONE | FORMAT 'format' | NO FORMAT
                 \\h FORMAT lists the fields of a format.\
                 """;
         statements.put(
@@ -138,7 +139,7 @@ final class HelpText {
                 """
                 ALTER SEQUENCE [IF EXISTS] name option … [RESTART [[WITH] n]]
                 ALTER SEQUENCE name QUOTA [KEYS limit] [ACCOUNTS limit]
-                ALTER SEQUENCE name QUOTA COUNTERS { n | DEFAULT }
+                ALTER SEQUENCE name QUOTA COUNTERS limit
                 ALTER SEQUENCE name CLOSE BEFORE 'date'
                 ALTER SEQUENCE name ADVANCE COUNTERS (series, date, last_value [, is_called]), …
                 ALTER SEQUENCE name NEW COUNTERS SKIP n
