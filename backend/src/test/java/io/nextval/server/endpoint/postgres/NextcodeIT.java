@@ -20,6 +20,7 @@ import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -70,7 +71,7 @@ final class NextcodeIT {
         }
     }
 
-    private static Object value(Connection connection, String sql, Object... parameters)
+    private static Object value(Connection connection, String sql, @Nullable Object... parameters)
             throws SQLException {
         try (PreparedStatement call = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {

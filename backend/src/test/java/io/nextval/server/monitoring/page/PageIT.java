@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.fixtures.ThreeNodes;
-
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,13 +22,6 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.Statement;
-import java.time.Duration;
-import java.util.List;
 
 /** The web page of a cluster of three nodes, in a headless Chromium, as its users see it. */
 @Tag("thorough")
@@ -63,6 +61,19 @@ final class PageIT {
                 statement.execute("CREATE SEQUENCE item_" + i);
             }
             statement.execute("CREATE SEQUENCE exact START 9007199254740993 CACHE 1000 ORDER");
+
+            statement.execute(
+                    "CREATE SEQUENCE bills MAXVALUE 1000 WITH SERIES PER YEAR STARTING MONTH 4 FORMAT '<i>{YY}/{N:4}'");
+            for (int i = 1; i <= 60; i++) {
+                statement.execute(
+                        "SELECT setval('bills', "
+                                + i
+                                + ", series => 'tenant "
+                                + i
+                                + "', on_date => '2026-04-01')");
+            }
+            statement.execute(
+                    "SELECT setval('bills', 850, series => '<img src=x>', on_date => '2026-04-01')");
             statement.execute("CREATE SEQUENCE scarce MAXVALUE 100");
             statement.executeQuery("SELECT NEXTVAL('exact')").close();
             statement.executeQuery("SELECT NEXTVAL('scarce') FROM generate_series(1, 95)").close();
@@ -113,7 +124,7 @@ final class PageIT {
         assertThat(browser.text("#nodes thead")).contains("Catalog", "Group 1", "Group 3");
         assertThat(browser.text("#nodes tbody")).contains("n1", "n2", "★ leader", "✓ follower");
         awaitText("#events", "CREATE SEQUENCE public.scarce");
-        assertThat(browser.text("#events")).contains("and 61 more like it", "node n2 started");
+        assertThat(browser.text("#events")).contains("and 62 more like it", "node n2 started");
     }
 
     @Test
@@ -128,6 +139,36 @@ final class PageIT {
         assertThat(browser.run("return document.querySelectorAll('main script, main img').length"))
                 .isEqualTo("0");
         assertThat(browser.run("return document.title")).endsWith("Nextval");
+        assertThat(browser.complaints()).as("blocked or broken").isEqualTo("[]");
+    }
+
+    @Test
+    void showsTheCountersOfASequence() {
+        search("bills");
+        awaitText("#found", "1 of ");
+        awaitText("#sequences tbody", "61 counters");
+        assertThat(browser.text("#sequences tbody"))
+                .contains("<i>{YY}/{N:4} · per series and year from April", "85.0 %")
+                .doesNotContain("none yet");
+        browser.pressTab();
+        browser.pressTab();
+        browser.press("\ue007"); // Enter
+        awaitText("#counted", "first 50 of 61 counters");
+        assertThat(browser.text("#counters tbody tr"))
+                .contains("<img src=x>", "2026-04-01 to 2027-03-31", "850");
+        assertThat(browser.run("return document.querySelectorAll('#counters tbody tr').length"))
+                .isEqualTo("50");
+        browser.pressTab();
+        browser.press("tenant 6");
+        awaitText("#counted", "2 counters");
+        browser.screen(390, 844, false);
+        assertThat(browser.run("return document.documentElement.scrollWidth")).isEqualTo("390");
+
+        // The same row now shows a sequence without counters.
+        browser.run("document.getElementById('search').value = ''");
+        search("item_59");
+        awaitText("#sequences tbody", "none yet");
+        assertThat(browser.text("#sequences tbody")).doesNotContain("counters", "per series");
         assertThat(browser.complaints()).as("blocked or broken").isEqualTo("[]");
     }
 
@@ -152,11 +193,13 @@ final class PageIT {
                 break;
             }
         }
-        assertThat(way).contains("skip rate-plot latency-plot ").endsWith("search order more ");
+        assertThat(way)
+                .contains("skip rate-plot latency-plot ")
+                .endsWith("search order sequences more ");
         browser.press("\ue007"); // Enter
         awaitText("#range", "51 to ");
         search("ITEM_5");
-        awaitText("#found", "11 of 66 sequences");
+        awaitText("#found", "11 of 67 sequences");
         browser.run("scrollTo(0, 400)");
         int before = updates();
         await().atMost(LIMIT).until(() -> updates() > before + 2);

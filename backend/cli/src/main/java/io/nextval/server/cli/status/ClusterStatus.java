@@ -1,13 +1,11 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a cluster is. Lists are as the nodes give them: nodes by id, groups by number.
@@ -144,13 +142,15 @@ public record ClusterStatus(
      *
      * @param seconds that are left at the rate of the last day, null if not known
      * @param endsIn the same in words, null if not known
+     * @param hasCounters whether the percentage is that of its furthest counter
      */
     public record Ending(
             String schema,
             String name,
             BigDecimal percentUsed,
             @Nullable Long seconds,
-            @Nullable String endsIn) {}
+            @Nullable String endsIn,
+            boolean hasCounters) {}
 
     /**
      * Something that happened.

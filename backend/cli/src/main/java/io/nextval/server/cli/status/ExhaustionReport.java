@@ -3,9 +3,6 @@ package io.nextval.server.cli.status;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.Connection;
@@ -14,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the sequences that are nearly exhausted, and reports the urgent ones as problems. */
 public final class ExhaustionReport {
@@ -24,13 +22,13 @@ public final class ExhaustionReport {
     private static final BigDecimal FULL = BigDecimal.valueOf(99);
 
     private static final String FORECAST =
-            "SELECT schema, name, percent_used, seconds_left_by_day_rate AS seconds, ends_in"
+            "SELECT schema, name, percent_used, seconds_left_by_day_rate AS seconds, ends_in, %s AS counters"
                     + " FROM nextval.sequences WHERE NOT cycle AND (percent_used >= 90 OR"
                     + " seconds_left_by_day_rate < 2592000) ORDER BY percent_used DESC LIMIT 10";
 
     /** For nodes of older versions, which do not track rates. */
     private static final String USED =
-            "SELECT schema, name, percent_used, NULL AS seconds, NULL AS ends_in FROM"
+            "SELECT schema, name, percent_used, NULL AS seconds, NULL AS ends_in, NULL AS counters FROM"
                     + " nextval.sequences WHERE NOT cycle AND percent_used >= 90 ORDER BY percent_used"
                     + " DESC LIMIT 10";
 
@@ -42,14 +40,17 @@ public final class ExhaustionReport {
      * @throws SQLException if the query fails or times out
      */
     public static List<Ending> read(Connection connection) throws SQLException {
-        try {
-            return read(connection, FORECAST);
-        } catch (SQLException e) {
-            if (SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                return read(connection, USED);
+        // Nodes of older releases have no column for counters.
+        for (String counters : List.of("counters", "NULL")) {
+            try {
+                return read(connection, FORECAST.formatted(counters));
+            } catch (SQLException e) {
+                if (!SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
+                    throw e;
+                }
             }
-            throw e;
         }
+        return read(connection, USED);
     }
 
     private static List<Ending> read(Connection connection, String sql) throws SQLException {
@@ -66,7 +67,8 @@ public final class ExhaustionReport {
                                     row.getString("name"),
                                     row.getBigDecimal("percent_used"),
                                     seconds,
-                                    row.getString("ends_in")));
+                                    row.getString("ends_in"),
+                                    row.getObject("counters") != null));
                 }
             }
         }
@@ -78,14 +80,17 @@ public final class ExhaustionReport {
         List<Problem> problems = new ArrayList<>();
         for (Ending ending : endings) {
             String subject = "sequence " + name(ending);
-            String text = text(ending, subject);
+            String text = text(ending, ending.hasCounters() ? "a counter of " + subject : subject);
             if (text != null) {
                 problems.add(
                         new Problem(
                                 "sequence_ends",
                                 subject,
                                 text,
-                                "extend its range with ALTER SEQUENCE … MAXVALUE"));
+                                "extend its range with ALTER SEQUENCE … MAXVALUE"
+                                        + (ending.hasCounters()
+                                                ? "; nextval.series lists the counters"
+                                                : "")));
             }
         }
         return problems;

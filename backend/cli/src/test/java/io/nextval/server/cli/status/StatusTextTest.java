@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Member;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class StatusTextTest {
@@ -90,7 +88,7 @@ class StatusTextTest {
 
     private static Ending ending(
             String name, String used, @Nullable Long seconds, @Nullable String endsIn) {
-        return new Ending("shop", name, new BigDecimal(used), seconds, endsIn);
+        return new Ending("shop", name, new BigDecimal(used), seconds, endsIn, false);
     }
 
     @Test

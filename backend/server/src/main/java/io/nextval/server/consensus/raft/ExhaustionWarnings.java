@@ -6,14 +6,12 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SequenceDefinition;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Logs a warning on a group's leader when a sequence is close to exhaustion. The warnings are
@@ -64,8 +62,10 @@ final class ExhaustionWarnings {
                         Identifier.quoteIfNeeded(sequence.schema())
                                 + '.'
                                 + Identifier.quoteIfNeeded(sequence.name()));
-        String time = TimeLeft.text(sequence);
-        return "sequence "
+        // The position is then that of one counter, but the rate is that of all.
+        boolean counter = definition.numbering().hasCounters();
+        String time = counter ? null : TimeLeft.text(sequence);
+        return (counter ? "a counter of sequence " : "sequence ")
                 + name
                 + " has used "
                 + NumbersLeft.markPassed(definition, sequence.lastValue())
@@ -85,14 +85,15 @@ final class ExhaustionWarnings {
         DataType type = definition.dataType();
         boolean atEndOfType =
                 up ? definition.maxValue() == type.max() : definition.minValue() == type.min();
+        boolean mayCycle = definition.numbering().isNone();
         String cycle = "to wrap around: " + alter + " CYCLE";
         if (!atEndOfType) {
             String bound = up ? " MAXVALUE " + type.max() : " MINVALUE " + type.min();
-            return "To extend it: " + alter + bound + "; " + cycle;
+            return "To extend it: " + alter + bound + (mayCycle ? "; " + cycle : "");
         } else if (type != DataType.BIGINT) {
-            return "To extend it: " + alter + " AS bigint; " + cycle;
+            return "To extend it: " + alter + " AS bigint" + (mayCycle ? "; " + cycle : "");
         }
-        return "T" + cycle.substring(1);
+        return mayCycle ? "T" + cycle.substring(1) : "It cannot be extended";
     }
 
     /** A name may have a line break in it. */

@@ -1,8 +1,9 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.NotableSequences;
-
+import io.nextval.server.state.view.SequenceList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,7 +37,9 @@ final class NotableSequenceScanner {
 
     private NotableSequences search() {
         NotableSequences.Search search = new NotableSequences.Search();
-        replica.lastKnown(GroupState::sequenceList).forEach(replica.logTimeMillis(), search::offer);
+        SequenceList sequences = replica.lastKnown(GroupState::sequenceList);
+        FurthestCounters counters = new FurthestCounters(sequences);
+        sequences.forEach(replica.logTimeMillis(), info -> search.offer(counters.positioned(info)));
         return search.found();
     }
 }

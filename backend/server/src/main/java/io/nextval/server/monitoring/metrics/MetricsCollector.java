@@ -15,10 +15,6 @@ import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.NotableSequences;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceMemory;
-
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -29,6 +25,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads all metrics of a node for one scrape. It lists directories and briefly reads each group's
@@ -181,7 +179,7 @@ record MetricsCollector(
                         labels);
                 families.gauge(Metric.SEQUENCE_USED_RATIO, info.usedRatio(), labels);
                 Long left = info.secondsLeftByDay();
-                if (left != null) {
+                if (left != null && info.counters() == null) {
                     families.gauge(Metric.SEQUENCE_END_SECONDS, left, labels);
                 }
             }

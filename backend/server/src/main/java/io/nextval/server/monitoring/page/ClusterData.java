@@ -1,7 +1,6 @@
 package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -15,7 +14,6 @@ import io.nextval.server.monitoring.clusterstatus.Rates;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SequenceInfo;
-
 import java.io.IOException;
 import java.util.List;
 
@@ -87,7 +85,11 @@ final class ClusterData {
 
     private static void nearEnd(JsonGenerator json, SequenceInfo info) throws IOException {
         json.writeStringField("text", ExhaustionList.text(info));
-        json.writeStringField("advice", "raise its MAXVALUE or enable CYCLE");
+        json.writeStringField(
+                "advice",
+                info.definition().numbering().isNone()
+                        ? "raise its MAXVALUE or enable CYCLE"
+                        : "raise its MAXVALUE");
     }
 
     private static void rates(JsonGenerator json, Rates rates) throws IOException {

@@ -3,7 +3,6 @@ package io.nextval.server.monitoring.page;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.SequenceInfo;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +15,9 @@ final class ExhaustionList {
 
     /** Below this used fraction, a single busy day could distort the estimate. */
     private static final double USED_RATIO_MIN = 0.5;
+
+    /** A counter has no rate of its own, so its used fraction alone decides. */
+    private static final double COUNTER_RATIO_MIN = 0.9;
 
     /** Enough notice to widen a database column. */
     private static final long WARNING_SECONDS = TimeUnit.DAYS.toSeconds(30);
@@ -34,8 +36,10 @@ final class ExhaustionList {
     /** Ignores idle sequences, such as one that was exhausted on purpose. */
     private static boolean isNear(SequenceInfo info) {
         return info.drawnLastDay() > 0
-                && info.usedRatio() >= USED_RATIO_MIN
-                && secondsLeft(info) < WARNING_SECONDS;
+                && (info.counters() != null
+                        ? info.usedRatio() >= COUNTER_RATIO_MIN
+                        : info.usedRatio() >= USED_RATIO_MIN
+                                && secondsLeft(info) < WARNING_SECONDS);
     }
 
     private static long secondsLeft(SequenceInfo info) {
@@ -48,6 +52,13 @@ final class ExhaustionList {
     /** Returns the warning to display. */
     static String text(SequenceInfo info) {
         String name = "sequence " + info.schema() + '.' + info.name();
+        if (info.counters() != null) {
+            return "a counter of "
+                    + name
+                    + (info.numbersLeft().signum() == 0
+                            ? " is exhausted"
+                            : " has used " + (int) (info.usedRatio() * 100) + " % of its numbers");
+        }
         return info.numbersLeft().signum() == 0
                 ? name + " is exhausted"
                 : name + " will be exhausted in " + TimeLeft.text(info) + " at this rate";

@@ -13,7 +13,6 @@ import io.nextval.server.query.run.Actor;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.threads.DaemonThreads;
-
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +49,7 @@ public final class Page implements AutoCloseable {
         EventWatch.begin(view, events, thread);
         http.addPage("/api/cluster", this::cluster);
         http.addPage("/api/sequences", this::sequences);
+        http.addPage("/api/counters", this::counters);
         if (!view.config().embedded()) {
             var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
         }
@@ -89,6 +89,13 @@ public final class Page implements AutoCloseable {
         return sequences
                 .look()
                 .thenApplyAsync(found -> SequenceData.of(found.rows(), request, actor), thread);
+    }
+
+    private CompletableFuture<HttpReply> counters(AuthorizedRequest request) {
+        Actor actor = actor(request.user());
+        return sequences
+                .look()
+                .thenApplyAsync(found -> CounterData.of(found.rows(), request, actor), thread);
     }
 
     /** A user who was dropped a moment ago owns nothing and may nothing. */

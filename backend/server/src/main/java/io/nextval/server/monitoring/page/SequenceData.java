@@ -1,7 +1,6 @@
 package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -9,11 +8,15 @@ import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
-
+import io.nextval.sql.Numbering;
 import java.io.IOException;
+import java.time.Month;
+import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * One page of the sequences, as JSON: those whose names have a text in them, in an order. Everybody
@@ -82,7 +85,7 @@ final class SequenceData {
     }
 
     /** In capitals or small letters. */
-    private static boolean contains(String name, String wanted) {
+    static boolean contains(String name, String wanted) {
         char small = Character.toLowerCase(wanted.charAt(0));
         char large = Character.toUpperCase(small);
         for (int i = 0; i <= name.length() - wanted.length(); i++) {
@@ -109,13 +112,38 @@ final class SequenceData {
         json.writeStringField("cache", String.valueOf(info.definition().cache()));
         json.writeBooleanField("cycle", info.definition().cycle());
         json.writeBooleanField("readable", mayRead(actor, info));
+        json.writeStringField("numbering", numbering(info.definition().numbering()));
+        json.writeStringField("format", info.definition().numbering().format());
         if (mayRead(actor, info)) {
-            String ends = TimeLeft.text(info);
-            json.writeStringField("last", info.isCalled() ? String.valueOf(info.lastValue()) : "");
+            CounterSummary counters = info.counters();
+            String ends = counters == null ? TimeLeft.text(info) : null;
+            if (counters == null) {
+                json.writeStringField(
+                        "last", info.isCalled() ? String.valueOf(info.lastValue()) : "");
+            } else {
+                json.writeNumberField("counters", counters.count());
+                json.writeBooleanField("listable", CounterData.mayList(actor, info));
+            }
             json.writeNumberField("used", info.usedRatio());
             json.writeStringField("hour", String.valueOf(info.drawnLastHour()));
             json.writeStringField("ends", ends == null ? "" : ends);
         }
         json.writeEndObject();
+    }
+
+    /** Says in words what selects a counter, as in "per series and year from April". */
+    private static String numbering(Numbering numbering) {
+        List<String> parts = new ArrayList<>();
+        if (numbering.series()) {
+            parts.add("series");
+        }
+        if (numbering.per() != Numbering.Per.NONE) {
+            String start =
+                    Month.of(numbering.startMonth()).getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+            parts.add(
+                    numbering.per().name().toLowerCase(Locale.ROOT)
+                            + (numbering.startMonth() == 1 ? "" : " from " + start));
+        }
+        return parts.isEmpty() ? "" : "per " + String.join(" and ", parts);
     }
 }

@@ -3,16 +3,17 @@ package io.nextval.server.monitoring.page;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.estimate.FurthestCounters;
+import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
-
-import org.jspecify.annotations.Nullable;
-
+import io.nextval.server.state.view.SequenceList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All sequences of the cluster as this node knows them, a few seconds old. Any thread.
@@ -40,8 +41,12 @@ final class SequenceIndex {
     private long freshNanos;
     private long questions;
 
-    /** A sequence and the group that it lives in. */
-    record Row(SequenceInfo info, int group) {}
+    /**
+     * A sequence and the group that it lives in.
+     *
+     * @param info at the position of its furthest counter, if it has counters
+     */
+    record Row(SequenceInfo info, int group, @Nullable CounterList counters) {}
 
     /**
      * What one look found. Nobody may change the lists.
@@ -107,7 +112,15 @@ final class SequenceIndex {
     }
 
     private static void read(GroupReplica replica, List<Row> rows) {
-        replica.lastKnown(GroupState::sequenceList)
-                .forEach(replica.logTimeMillis(), info -> rows.add(new Row(info, replica.group())));
+        SequenceList sequences = replica.lastKnown(GroupState::sequenceList);
+        FurthestCounters counters = new FurthestCounters(sequences);
+        sequences.forEach(
+                replica.logTimeMillis(),
+                info ->
+                        rows.add(
+                                new Row(
+                                        counters.positioned(info),
+                                        replica.group(),
+                                        counters.counters(info))));
     }
 }

@@ -407,13 +407,31 @@ function showSequences(answer) {
 
 function showSequence(row, s) {
   const secret = s.readable ? null : 'no permission';
-  parts(cell(row, 0, 'name'), {span: `${s.schema}.`, b: s.name});
-  cell(row, 1, 'number', secret ?? (s.last === '' ? 'none yet' : digits(s.last)), 'last value ');
+  parts(cell(row, 0, 'name'), {span: `${s.schema}.`, b: s.name,
+    small: [s.format, s.numbering].filter(Boolean).join(' · ')});
+  if (s.listable) showCountersButton(cell(row, 1, 'number'), s);
+  else if (s.counters !== undefined) plainCell(row, many(s.counters, 'counter'), '');
+  else plainCell(row, secret ?? lastValue(s), 'last value ');
   showUse(cell(row, 2, 'use'), s);
+  row.children[2].title = s.counters === undefined ? '' : 'The open counter that is closest to its end';
   cell(row, 3, 'number', s.readable ? digits(s.hour) : '–', '', ' in the last hour');
   cell(row, 4, '', s.cycle ? 'unlimited (cycles)' : s.ends || '–', 'time left ');
   cell(row, 5, '', s.contract === 'cached' ? `cached, ${digits(s.cache)}` : s.contract);
   cell(row, 6, 'number', String(s.group), 'group ');
+}
+
+const lastValue = of => of.last === '' ? 'none yet' : digits(of.last);
+
+/** Rows are reused, so the cell may still hold the button of another sequence. */
+function plainCell(row, text, before) {
+  row.children[1]?.querySelector('button')?.remove();
+  cell(row, 1, 'number', text, before);
+}
+
+function showCountersButton(td, s) {
+  if (!td.children.length) td.replaceChildren(make('button'));
+  set(td.children[0], many(s.counters, 'counter'));
+  td.children[0].onclick = () => openCounters(s, td.children[0]);
 }
 
 function showUse(td, s) {
@@ -442,6 +460,61 @@ $('order').addEventListener('change', lookAnew);
 $('back').addEventListener('click', () => turn(-50));
 $('more').addEventListener('click', () => turn(50));
 
+// ---- the counters of one sequence --------------------------------------------------------------
+
+let opened = null;
+let counterQuestion = 0;
+
+function openCounters(s, button) {
+  opened = {schema: s.schema, name: s.name, button};
+  set($('counters-title'), `Counters of ${s.schema}.${s.name}`);
+  $('series').value = '';
+  $('counters').tBodies[0].replaceChildren();
+  set($('counted'), '');
+  $('details').hidden = false;
+  lookAtCounters().then(() => $('counters-title').focus());
+}
+
+function closeCounters() {
+  opened.button.focus();
+  opened = null;
+  $('details').hidden = true;
+}
+
+async function lookAtCounters() {
+  const mine = ++counterQuestion;
+  if (!opened) return;
+  const wanted = new URLSearchParams({schema: opened.schema, name: opened.name, search: $('series').value});
+  try {
+    const answer = await ask(`api/counters?${wanted}`);
+    if (mine === counterQuestion) showCounters(answer);
+  } catch (problem) {
+    if (mine === counterQuestion && (problem.status === 403 || problem.status === 404)) {
+      $('counters').hidden = true;
+      set($('counted'), capital(problem.message));
+    }
+  }
+}
+
+function showCounters({found, series, zone, closedBefore, rows}) {
+  $('series').hidden = $('series').labels[0].hidden = !series;
+  $('counters').hidden = !rows.length;
+  set($('counted'), [
+    rows.length < found ? `first ${rows.length} of ${many(found, 'counter')}` : many(found, 'counter'),
+    zone && `time zone ${zone}`, closedBefore && `closed before ${closedBefore}`].filter(Boolean).join(' · '));
+  fill($('counters').tBodies[0], rows, () => make('tr'), (row, counter) => {
+    const period = counter.start === counter.end ? counter.start : `${counter.start} to ${counter.end}`;
+    parts(cell(row, 0, 'name'), {b: counter.series || '–'});
+    cell(row, 1, '', (period || '–') + (counter.closed ? ', closed' : ''));
+    cell(row, 2, 'number', lastValue(counter), 'last value ');
+    showUse(cell(row, 3, 'use'), {readable: true, used: counter.used});
+  });
+}
+
+$('counters-form').addEventListener('submit', event => event.preventDefault());
+$('series').addEventListener('input', lookAtCounters);
+$('close').addEventListener('click', closeCounters);
+
 // ---- events ------------------------------------------------------------------------------------
 
 function showEvents() {
@@ -457,3 +530,4 @@ function showEvents() {
 
 keep(1000, lookAtCluster);
 keep(2000, lookAtSequences);
+keep(2000, lookAtCounters);

@@ -1,28 +1,25 @@
 package io.nextval.server.consensus.raft;
 
 import static io.nextval.server.state.Requests.bounded;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.DataType;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
-
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
-
-import java.util.Collections;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** What the log says of sequences that near their ends. */
 @Timeout(60)
@@ -65,6 +62,28 @@ class ExhaustionWarningsTest {
                         ExhaustionWarnings.text(
                                 info("o", bounded(1, 1, 1, Long.MAX_VALUE, false), 8L << 60, 0)))
                 .endsWith("left. To wrap around: ALTER SEQUENCE shop.o CYCLE");
+    }
+
+    @Test
+    void givesACounterNoForecastAndDoesNotSuggestCycle() {
+        Numbering tenants = new Numbering(true, Numbering.Per.NONE, 1, "", "");
+        SequenceDefinition definition =
+                new SequenceDefinition(
+                        DataType.INTEGER,
+                        1,
+                        1,
+                        1,
+                        1000,
+                        false,
+                        1,
+                        true,
+                        SequenceDefinition.KEEP_KEYS_SECONDS,
+                        false,
+                        tenants);
+        assertThat(ExhaustionWarnings.text(info("o", definition, 900, 5)))
+                .isEqualTo(
+                        "a counter of sequence shop.o has used 90 % of its numbers; 100 are left."
+                                + " To extend it: ALTER SEQUENCE shop.o MAXVALUE 2147483647");
     }
 
     @Test

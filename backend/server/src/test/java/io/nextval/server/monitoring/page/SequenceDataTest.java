@@ -9,16 +9,14 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** One page out of many sequences: what is found, in which order, and what is not told. */
 @Timeout(60)
@@ -43,7 +41,8 @@ final class SequenceDataTest {
                         drawn,
                         drawn,
                         SequenceUsage.NONE),
-                1);
+                1,
+                null);
     }
 
     private static final List<Row> ROWS =
