@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Timeout;
 /** The heap of one group with a million counters, beside one with a million sequences. */
 @Timeout(600)
 final class CounterHeapBench {
+    private static final String INVOICES =
+            "CREATE SEQUENCE invoices WITH SERIES PER YEAR FORMAT 'INV/{YYYY}/{N:6}'";
     private static final int COUNT = 1_000_000;
     private static final int COMMANDS_PER_ENTRY = 250;
     private static final int DAY = Days.of(LocalDate.of(2026, 4, 1));
@@ -47,16 +49,18 @@ final class CounterHeapBench {
     void aMillionCountersNeedLessHeapThanAMillionSequences() throws SqlException {
         System.out.println("| state | heap | counted for the budget | snapshot |");
         SequenceDefinition plain = SequenceOptions.NONE.resolve();
-        long sequences = measure("1,000,000 sequences", i -> create(name(i), plain));
-        long series = measure("1,000,000 series", i -> draw(name(i), DAY));
+        long sequences = measure("1,000,000 sequences", "", i -> create(name(i), plain));
+        long series = measure("1,000,000 series", INVOICES, i -> draw(name(i), DAY));
         long periods =
                 measure(
                         "100,000 series, 10 years each",
+                        INVOICES,
                         i -> draw(name(i / 10), DAY + i % 10 * 366));
         assertThat(List.of(series, periods)).allMatch(heap -> heap < sequences);
     }
 
-    private long measure(String what, IntFunction<Command> command) throws SqlException {
+    private long measure(String what, String setup, IntFunction<Command> command)
+            throws SqlException {
         state = GroupState.empty(1);
         long before = heap();
         apply(List.of(new AdoptSlotsCommand(0, 4095)));
@@ -64,11 +68,13 @@ final class CounterHeapBench {
                 ((Answer.Registered)
                                 apply(List.of(new RegisterClientCommand(0, new UUID(1, 1)))).get(0))
                         .registration();
-        CreateSequence invoices =
-                (CreateSequence)
-                        Parser.parse(
-                                "CREATE SEQUENCE invoices WITH SERIES PER YEAR FORMAT 'INV/{YYYY}/{N:6}'");
-        apply(List.of(create("invoices", invoices.options().resolve())));
+        if (!setup.isEmpty()) {
+            apply(
+                    List.of(
+                            create(
+                                    "invoices",
+                                    ((CreateSequence) Parser.parse(setup)).options().resolve())));
+        }
         for (int i = 0; i < COUNT; i += COMMANDS_PER_ENTRY) {
             List<Command> commands = new ArrayList<>();
             for (int j = i; j < i + COMMANDS_PER_ENTRY; j++) {
@@ -77,9 +83,12 @@ final class CounterHeapBench {
             apply(commands);
         }
         long heap = heap() - before;
-        SequenceInfo info = Objects.requireNonNull(state.sequenceInfo("public", "invoices"));
-        long counters = Objects.requireNonNull(info.counters()).count();
-        assertThat(counters + state.sequenceList().size() - 1).isEqualTo(COUNT);
+        SequenceInfo invoices = state.sequenceInfo("public", "invoices");
+        assertThat(
+                        invoices == null
+                                ? state.sequenceList().size()
+                                : Objects.requireNonNull(invoices.counters()).count())
+                .isEqualTo(COUNT);
         System.out.printf(
                 "| %s | %d MB | %d MB | %d MB |%n",
                 what,
