@@ -1,6 +1,7 @@
 package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -88,9 +90,7 @@ class UpgradeFaultIT {
                                 recorder)) {
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(1), latest, "upgraded", workload);
-            assertThat(Sql.failure(url, CREATE_CODES).getMessage())
-                    .as("series beside an older node")
-                    .contains("nodes have confirmed");
+            assertSeriesAreRefused(cluster.url(first.subList(0, 2)));
             change(cluster, first.get(0), released, "went back", workload);
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(2), latest, "upgraded", workload);
@@ -114,6 +114,29 @@ class UpgradeFaultIT {
         Report report = Verdicts.assertHeld(recorder);
         assertThat(report.count(Outcome.UNKNOWN)).isZero();
         assertThat(report.count(Outcome.FAILED)).isZero();
+    }
+
+    /** The names cover all groups. Where the older node leads, it reports a syntax error. */
+    private static void assertSeriesAreRefused(String url) {
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(
+                                                IntStream.range(0, 12)
+                                                        .mapToObj(
+                                                                i ->
+                                                                        Sql.failure(
+                                                                                        url,
+                                                                                        CREATE_CODES
+                                                                                                .replace(
+                                                                                                        "codes",
+                                                                                                        "codes"
+                                                                                                                + i))
+                                                                                .getMessage()))
+                                        .anyMatch(
+                                                message ->
+                                                        message.contains(
+                                                                "until all nodes have confirmed")));
     }
 
     private static void assertNoErrors(Workload latest, Workload released) {
