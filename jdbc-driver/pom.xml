@@ -329,7 +329,7 @@
               <detectJavaApiLink>false</detectJavaApiLink>
               <detectOfflineLinks>false</detectOfflineLinks>
               <notimestamp>true</notimestamp>
-              <excludePackageNames>io.nextval.client,io.nextval.client.*,io.nextval.wire,io.nextval.wire.*,io.nextval.jdbc.connection,io.nextval.jdbc.metadata,io.nextval.jdbc.rows,io.nextval.jdbc.values,io.nextval.flyway,io.nextval.routing,io.nextval.routing.*,io.nextval.spring</excludePackageNames>
+              <excludePackageNames>io.nextval.client,io.nextval.client.*,io.nextval.wire,io.nextval.wire.*,io.nextval.jdbc.connection,io.nextval.jdbc.functions,io.nextval.jdbc.functions.*,io.nextval.jdbc.metadata,io.nextval.jdbc.rows,io.nextval.jdbc.values,io.nextval.flyway,io.nextval.routing,io.nextval.routing.*,io.nextval.spring</excludePackageNames>
             </configuration>
           </execution>
         </executions>

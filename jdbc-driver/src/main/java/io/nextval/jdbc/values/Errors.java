@@ -1,8 +1,9 @@
 package io.nextval.jdbc.values;
 
 import io.nextval.client.ClientException;
+import io.nextval.jdbc.functions.value.ValueException;
+import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
-
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLClientInfoException;
@@ -48,6 +49,18 @@ public final class Errors {
         SQLException translated = of(text.toString(), e.sqlState(), e.retry() == Retry.SAFE);
         translated.initCause(e);
         return translated;
+    }
+
+    /** The error of a function or a cast. */
+    public static SQLException of(ValueException e) {
+        return of(failure(e));
+    }
+
+    /** The same error in the form that a server's refusal has. */
+    public static ClientException failure(ValueException e) {
+        String message = String.valueOf(e.getMessage());
+        return new ClientException(
+                new Failure(e.sqlState(), Retry.NEVER, message, "", e.hint(), 0));
     }
 
     /** The caller's own time was up; {@code e} says what came of the statement. */

@@ -1,5 +1,6 @@
 package io.nextval.server.query;
 
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.query.run.ClusterSource;
@@ -20,9 +21,6 @@ import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +33,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs queries over the system views on its own thread pool. Thread-safe. Accepts Query, Show and
@@ -104,8 +103,8 @@ public final class CatalogQueries implements AutoCloseable {
                         ConstantSelect.run(select, parameters, session, clock.instant()));
             }
             throw notAQuery();
-        } catch (QueryException e) {
-            return CompletableFuture.failedFuture(e.toSqlException(""));
+        } catch (ValueException e) {
+            return CompletableFuture.failedFuture(QueryException.of(e).toSqlException(""));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

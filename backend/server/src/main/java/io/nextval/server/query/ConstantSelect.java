@@ -4,7 +4,6 @@ import io.nextval.server.query.function.ScalarFunctions;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.SessionInfo;
-import io.nextval.server.query.time.TimeCasts;
 import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
@@ -17,13 +16,11 @@ import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A SELECT that touches no sequence and no view, such as {@code SELECT 1}. Stateless. */
 final class ConstantSelect {
@@ -99,7 +96,7 @@ final class ConstantSelect {
             }
             return run.parameter(parameter.index() - 1);
         } else if (expression instanceof Expression.Cast cast) {
-            return TimeCasts.cast(value(cast.operand(), run), cast.typeName(), run.clock());
+            return QueryCasts.cast(value(cast.operand(), run), cast.typeName(), run.clock());
         } else if (expression instanceof Expression.SessionValue value) {
             return ScalarFunctions.ofSession(value.name(), run);
         }

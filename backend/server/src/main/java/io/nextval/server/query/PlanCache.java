@@ -1,5 +1,6 @@
 package io.nextval.server.query;
 
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.SqlCache;
 import io.nextval.server.query.operator.PlanBuilder;
@@ -17,17 +18,15 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Query;
-
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import java.util.Map;
-import java.util.Set;
-import java.util.function.LongSupplier;
 
 /** The plans made last, by the session's schema and the query's text. Any thread. */
 final class PlanCache {
@@ -101,8 +100,8 @@ final class PlanCache {
     private PlannedQuery make(Query query, String schema) throws SqlException {
         try {
             return maker.make(query, schema);
-        } catch (QueryException e) {
-            throw e;
+        } catch (ValueException e) {
+            throw QueryException.of(e);
         } catch (RuntimeException | Error e) {
             LOG.error("a query cannot be planned", e);
             throw new QueryException(

@@ -1,10 +1,10 @@
 package io.nextval.server.query;
 
+import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.SequenceChoice;
-import io.nextval.server.query.time.SessionClock;
-import io.nextval.server.query.time.TimeCasts;
+import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.server.query.view.CatalogView;
@@ -141,7 +141,7 @@ record PlannedQuery(
         }
         List<@Nullable Object> typed = new ArrayList<>();
         for (int i = 0; i < parameters.size(); i++) {
-            typed.add(TimeCasts.cast(values.get(i), Types.sentNameOf(parameters.get(i)), clock));
+            typed.add(QueryCasts.cast(values.get(i), Types.sentNameOf(parameters.get(i)), clock));
         }
         return typed;
     }

@@ -1,5 +1,9 @@
 package io.nextval.server.query;
 
+import io.nextval.jdbc.functions.time.SessionClock;
+import io.nextval.jdbc.functions.time.TimeCasts;
+import io.nextval.jdbc.functions.value.Texts;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
@@ -11,14 +15,11 @@ import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
-import io.nextval.server.query.time.SessionClock;
-import io.nextval.server.query.time.TimeCasts;
 import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.NamedOid;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.value.SentBytes;
-import io.nextval.server.query.value.Texts;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.CounterList;
@@ -110,8 +111,9 @@ final class QueryEngine {
                     .thenApply(data -> execute(query, plan, typed, session, data))
                     .thenCompose(rows -> rows)
                     .thenApply(result -> old.isEmpty() ? result : withWarning(result, old));
-        } catch (QueryException e) {
-            return CompletableFuture.failedFuture(e.toSqlException(query.text()));
+        } catch (ValueException e) {
+            return CompletableFuture.failedFuture(
+                    QueryException.of(e).toSqlException(query.text()));
         }
     }
 
@@ -195,7 +197,8 @@ final class QueryEngine {
             Execution run = run(parameters, session, data);
             return CompletableFuture.completedFuture(
                     new Result(plan.columns(), rows(plan, run), -1, List.of()));
-        } catch (QueryException e) {
+        } catch (ValueException problem) {
+            QueryException e = QueryException.of(problem);
             QualifiedName missing = e.missing();
             if (missing != null) {
                 return missing(missing, session, 0).thenCompose(CompletableFuture::failedFuture);

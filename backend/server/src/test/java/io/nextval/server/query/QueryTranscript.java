@@ -1,18 +1,16 @@
 package io.nextval.server.query;
 
-import io.nextval.server.query.value.QueryCasts;
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What a statement gives, as text that a person can read. */
 final class QueryTranscript {
@@ -54,7 +52,7 @@ final class QueryTranscript {
         for (List<@Nullable Object> row : result.rows()) {
             text.append(
                             row.stream()
-                                    .map(value -> value == null ? "NULL" : QueryCasts.text(value))
+                                    .map(value -> value == null ? "NULL" : ValueCasts.text(value))
                                     .collect(Collectors.joining(" | ")))
                     .append('\n');
         }

@@ -1,8 +1,8 @@
 package io.nextval.server.query.function;
 
-import org.jspecify.annotations.Nullable;
-
+import io.nextval.jdbc.functions.value.ValueFunctions;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Functions of PostgreSQL that answer the same whatever they are asked: sequences have no files,
@@ -25,7 +25,7 @@ final class FixedAnswers {
     private FixedAnswers() {}
 
     /** Returns a function by its lower-case name, or null if there is none. */
-    static ScalarFunctions.@Nullable Body find(String name) {
+    static ValueFunctions.@Nullable Body find(String name) {
         if (SIZES.contains(name)) {
             return arguments -> 0L;
         } else if (VISIBLE.contains(name)) {

@@ -1,12 +1,12 @@
 package io.nextval.server.query.function;
 
+import io.nextval.jdbc.functions.value.Texts;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.value.NamedOid;
-import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Texts;
-import io.nextval.server.query.value.Types;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.PgRows;
 import io.nextval.server.query.view.PgType;
@@ -15,10 +15,8 @@ import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Casts between names and oids: PostgreSQL's types regclass, regnamespace, regrole and regtype,
@@ -54,7 +52,7 @@ public final class ObjectNames {
         }
         boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
         if (digits || !(value instanceof String)) {
-            long oid = QueryCasts.integer(value, "int8");
+            long oid = ValueCasts.integer(value, "int8");
             String name = oid == 0 ? "-" : name(function, oid, run);
             return new NamedOid(oid, name == null ? String.valueOf(oid) : name);
         }
@@ -82,7 +80,7 @@ public final class ObjectNames {
             }
             case TYPE -> {
                 PgType type = PgType.of(oid);
-                yield type == null ? null : Types.displayName(type.typeName());
+                yield type == null ? null : TypeNames.displayName(type.typeName());
             }
             default -> relationName(oid, run);
         };
@@ -150,7 +148,7 @@ public final class ObjectNames {
 
     private static NamedOid type(String text) {
         for (PgType type : PgType.values()) {
-            String shown = Types.displayName(type.typeName());
+            String shown = TypeNames.displayName(type.typeName());
             if (text.equals(type.typeName()) || text.equals(shown)) {
                 return new NamedOid(type.oid(), shown);
             }

@@ -1,13 +1,13 @@
 package io.nextval.server.query.function;
 
+import io.nextval.jdbc.functions.value.ArrayTexts;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.run.SequenceRow;
-import io.nextval.server.query.value.ArrayTexts;
 import io.nextval.server.query.value.NamedOid;
-import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Types;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.PgRows;
@@ -21,14 +21,12 @@ import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlException;
-
-import org.apache.calcite.rex.RexNode;
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * PostgreSQL's system information functions: privilege checks and names for OIDs. Their data is
@@ -170,7 +168,7 @@ public final class PgFunctions {
         }
         for (PgType type : PgType.values()) {
             if (type.oid() == id) {
-                return Types.displayName(type.typeName());
+                return TypeNames.displayName(type.typeName());
             }
         }
         return "???";
@@ -203,7 +201,7 @@ public final class PgFunctions {
     /** The oid that an argument is; a text must have its digits. */
     private static @Nullable Object oid(@Nullable Object argument) {
         return argument instanceof String text
-                ? (Object) QueryCasts.integer(text, "oid")
+                ? (Object) ValueCasts.integer(text, "oid")
                 : argument;
     }
 
@@ -221,7 +219,7 @@ public final class PgFunctions {
         SequenceDefinition d = row.definition();
         return '('
                 + Stream.of(d.start(), d.minValue(), d.maxValue(), d.increment(), d.cycle())
-                        .map(QueryCasts::output)
+                        .map(ValueCasts::output)
                         .collect(Collectors.joining(","))
                 + ','
                 + d.cache()

@@ -1,11 +1,11 @@
 package io.nextval.server.query.function;
 
+import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Texts;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.query.view.PgRows;
 import io.nextval.server.state.view.SchemaInfo;
@@ -13,11 +13,9 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code has_sequence_privilege} and {@code has_schema_privilege}, by PostgreSQL's rules: true if

@@ -1,14 +1,15 @@
 package io.nextval.server.query.function;
 
+import io.nextval.jdbc.functions.value.ArrayTexts;
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.Operator.Scalar;
-import io.nextval.server.query.value.ArrayTexts;
-import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-
+import java.util.Iterator;
+import java.util.List;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
@@ -18,9 +19,6 @@ import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.sql.type.SqlOperandTypeChecker;
 import org.apache.calcite.sql.type.SqlReturnTypeInference;
 import org.jspecify.annotations.Nullable;
-
-import java.util.Iterator;
-import java.util.List;
 
 /** A function after FROM: {@code generate_series(1, 9)}, {@code unnest(array)}. */
 public final class RowFunction extends SqlFunction implements SqlTableFunction {
@@ -94,6 +92,6 @@ public final class RowFunction extends SqlFunction implements SqlTableFunction {
     }
 
     private static long number(@Nullable Object value) {
-        return value == null ? 0 : QueryCasts.integer(value, "int8");
+        return value == null ? 0 : ValueCasts.integer(value, "int8");
     }
 }

@@ -1,10 +1,11 @@
 package io.nextval.server.query.operator;
 
+import io.nextval.jdbc.functions.time.SessionClock;
+import io.nextval.jdbc.functions.time.TimeRoutines;
+import io.nextval.jdbc.functions.value.Arithmetic;
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.Operator.Cursor;
-import io.nextval.server.query.time.SessionClock;
-import io.nextval.server.query.time.TimeRoutines;
-import io.nextval.server.query.value.Arithmetic;
 import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
@@ -12,12 +13,6 @@ import io.nextval.server.query.value.Types;
 import io.nextval.server.query.value.Values;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.IntervalValue;
-
-import org.apache.calcite.rel.RelFieldCollation;
-import org.apache.calcite.rel.core.AggregateCall;
-import org.apache.calcite.sql.SqlKind;
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +21,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
 
 /** GROUP BY and the aggregate functions. Groups come in the order of their first rows. */
 final class Aggregates {
@@ -191,7 +190,7 @@ final class Aggregates {
                                         ? interval
                                         : TimeRoutines.sum(intervalSum, interval);
                     } else if (value != null) {
-                        sum = Arithmetic.checked(sum.add(Values.decimal(value)));
+                        sum = Arithmetic.checked(sum.add(ValueCasts.decimal(value)));
                     }
                 }
                 case MIN -> keep(value, -1);

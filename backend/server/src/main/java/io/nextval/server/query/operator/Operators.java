@@ -1,20 +1,15 @@
 package io.nextval.server.query.operator;
 
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.run.Operator;
 import io.nextval.server.query.run.Operator.Cursor;
 import io.nextval.server.query.run.Operator.Scalar;
-import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Values;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.query.view.Relation;
 import io.nextval.sql.SqlState;
-
-import org.apache.calcite.rel.core.CorrelationId;
-import org.apache.calcite.util.ImmutableBitSet;
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +17,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 
 /** The operators with one input or none, and those over sets. */
 final class Operators {
@@ -122,7 +120,7 @@ final class Operators {
         if (value == null) {
             return otherwise;
         }
-        long count = QueryCasts.integer(value, "int8");
+        long count = ValueCasts.integer(value, "int8");
         if (count < 0) {
             throw new QueryException(sqlState, what + " must not be negative");
         }

@@ -1,5 +1,10 @@
 package io.nextval.server.query.operator;
 
+import io.nextval.jdbc.functions.time.TimeCasts;
+import io.nextval.jdbc.functions.value.Arithmetic;
+import io.nextval.jdbc.functions.value.Texts;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueFunctions;
 import io.nextval.server.query.function.ObjectNames;
 import io.nextval.server.query.function.PgFunctions;
 import io.nextval.server.query.function.ScalarFunctions;
@@ -7,16 +12,16 @@ import io.nextval.server.query.function.TimeFunction;
 import io.nextval.server.query.pattern.RegexFunctions;
 import io.nextval.server.query.pattern.TextPattern;
 import io.nextval.server.query.run.Operator.Scalar;
-import io.nextval.server.query.time.TimeCasts;
-import io.nextval.server.query.value.Arithmetic;
-import io.nextval.server.query.value.ArrayTexts;
 import io.nextval.server.query.value.NamedOid;
 import io.nextval.server.query.value.QueryCasts;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Texts;
 import io.nextval.server.query.value.Types;
 import io.nextval.server.query.value.Values;
-
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
@@ -32,12 +37,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlTrimFunction;
 import org.jspecify.annotations.Nullable;
-
-import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Expressions of Calcite's algebra as trees of small objects that compute them. Classes are not
@@ -80,7 +79,7 @@ final class Scalars {
         } else if (expression instanceof RexCall call) {
             boolean ofTime =
                     call.getOperator() instanceof TimeFunction
-                            || Types.isTime(Types.nameOf(call.getType()));
+                            || TypeNames.isTime(Types.nameOf(call.getType()));
             return ofTime && isConstant(call) ? once(call(call)) : call(call);
         }
         throw QueryException.notSupported("an expression of this form");
@@ -277,13 +276,13 @@ final class Scalars {
         } else if (Types.isOid(type)) {
             return ofCatalog(ObjectNames.CLASS, call);
         }
-        return (run, row) -> TimeCasts.cast(operand.value(run, row), type, run.clock());
+        return (run, row) -> QueryCasts.cast(operand.value(run, row), type, run.clock());
     }
 
     private Scalar arithmetic(RexCall call) {
         Scalar left = build(call.operands.get(0));
         Scalar right = build(call.operands.get(1));
-        SqlKind kind = call.getKind();
+        Arithmetic.Operator kind = Arithmetic.Operator.valueOf(call.getKind().name());
         String type = Types.nameOf(call.getType());
         if (!Types.isNumber(call.getType())) {
             throw QueryException.notSupported(
@@ -359,7 +358,7 @@ final class Scalars {
         if (RegexFunctions.NAMES.contains(name)) {
             return expression(name, build(call.getOperands()));
         }
-        ScalarFunctions.Body body = ScalarFunctions.find(name);
+        ValueFunctions.Body body = ScalarFunctions.find(name);
         if (body == null) {
             throw QueryException.notSupported("the function or operator " + name);
         }
@@ -388,8 +387,8 @@ final class Scalars {
             for (int i = 0; i < arguments.length; i++) {
                 arguments[i] = operands.get(i).value(run, row);
             }
-            return ArrayTexts.compare(
-                    arguments, (text, type) -> TimeCasts.cast(text, type, run.clock()));
+            return ScalarFunctions.quantified(
+                    arguments, (text, type) -> QueryCasts.cast(text, type, run.clock()));
         };
     }
 

@@ -1,13 +1,11 @@
 package io.nextval.server.query.pattern;
 
+import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Texts;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Functions that find and replace by a regular expression: {@code regexp_replace}, {@code

@@ -1,7 +1,7 @@
 package io.nextval.server.query.pattern;
 
+import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Texts;
 import io.nextval.sql.SqlState;
 
 /** The patterns of SIMILAR TO, as regular expressions. */

@@ -1,9 +1,10 @@
 package io.nextval.server.query.plan;
 
+import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-
+import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.sql.SqlCallBinding;
@@ -20,8 +21,6 @@ import org.apache.calcite.sql.type.SqlTypeUtil;
 import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.implicit.TypeCoercionImpl;
 import org.jspecify.annotations.Nullable;
-
-import java.util.List;
 
 /**
  * PostgreSQL's rule for operands of different kinds: a string constant, a parameter and NULL take
@@ -84,7 +83,8 @@ final class Coercion extends TypeCoercionImpl {
             @Nullable RelDataType left, @Nullable RelDataType right) {
         if (left == null
                 || right == null
-                || (!Types.isTime(Types.nameOf(left)) && !Types.isTime(Types.nameOf(right)))) {
+                || (!TypeNames.isTime(Types.nameOf(left))
+                        && !TypeNames.isTime(Types.nameOf(right)))) {
             return null;
         }
         String name =
@@ -92,7 +92,7 @@ final class Coercion extends TypeCoercionImpl {
                         ? Types.nameOf(right)
                         : SqlTypeUtil.isCharacter(right)
                                 ? Types.nameOf(left)
-                                : Types.wider(Types.nameOf(left), Types.nameOf(right));
+                                : TypeNames.wider(Types.nameOf(left), Types.nameOf(right));
         return name == null
                 ? null
                 : factory.createTypeWithNullability(
@@ -188,7 +188,7 @@ final class Coercion extends TypeCoercionImpl {
                 || (Types.isOid(left) && Types.isInteger(right))
                 || (Types.isInteger(left) && Types.isOid(right))
                 || Types.nameOf(left).equals(Types.nameOf(right))
-                || Types.wider(Types.nameOf(left), Types.nameOf(right)) != null;
+                || TypeNames.wider(Types.nameOf(left), Types.nameOf(right)) != null;
     }
 
     private static QueryException noOperator(

@@ -1,17 +1,17 @@
 package io.nextval.server.query.plan;
 
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-
-import org.apache.calcite.runtime.CalciteContextException;
-import org.apache.calcite.runtime.CalciteException;
-import org.apache.calcite.sql.validate.SqlValidatorException;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.calcite.runtime.CalciteContextException;
+import org.apache.calcite.runtime.CalciteException;
+import org.apache.calcite.sql.validate.SqlValidatorException;
 
 /**
  * Calcite's errors in PostgreSQL's words. A message that is not known here becomes "not supported"
@@ -212,8 +212,8 @@ final class PlanErrors {
         String message = null;
         int depth = 0;
         for (Throwable cause = error; cause != null && depth < 20; cause = cause.getCause()) {
-            if (cause instanceof QueryException known) {
-                return known;
+            if (cause instanceof ValueException known) {
+                return QueryException.of(known);
             }
             if (cause instanceof CalciteContextException context) {
                 place = context;
@@ -303,8 +303,8 @@ final class PlanErrors {
             case "UBIGINT" -> Types.REGCLASS;
             case "NULL" -> "unknown";
             case "TIME" -> Types.INTERVAL;
-            case "TIMESTAMP" -> Types.displayName(Types.TIMESTAMP);
-            case "TIMESTAMP_WITH_LOCAL_TIME_ZONE" -> Types.displayName(Types.TIMESTAMPTZ);
+            case "TIMESTAMP" -> TypeNames.displayName(Types.TIMESTAMP);
+            case "TIMESTAMP_WITH_LOCAL_TIME_ZONE" -> TypeNames.displayName(Types.TIMESTAMPTZ);
             default -> calcite.trim().toLowerCase(Locale.ROOT);
         };
     }

@@ -1,14 +1,16 @@
 package io.nextval.server.query.plan;
 
+import io.nextval.jdbc.functions.time.TimeRoutine;
 import io.nextval.server.query.function.Functions;
-import io.nextval.server.query.time.TimeRoutine;
 import io.nextval.server.query.value.PlanDeadline;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlLimits;
 import io.nextval.sql.SqlState;
-
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.runtime.CalciteException;
@@ -37,10 +39,6 @@ import org.apache.calcite.sql.validate.SqlValidatorImpl;
 import org.apache.calcite.sql.validate.SqlValidatorNamespace;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 import org.jspecify.annotations.Nullable;
-
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Resolves names and types of one query by Calcite's rules, with PostgreSQL's exceptions. */
 final class QueryValidator extends SqlValidatorImpl {

@@ -1,12 +1,17 @@
 package io.nextval.server.query.plan;
 
+import io.nextval.jdbc.functions.time.TimeRoutine;
+import io.nextval.jdbc.functions.time.TimeRoutines;
+import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.server.query.function.TimeFunction;
-import io.nextval.server.query.time.TimeRoutine;
-import io.nextval.server.query.time.TimeRoutines;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
@@ -21,12 +26,6 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql2rel.SqlRexContext;
 import org.apache.calcite.sql2rel.StandardConvertletTable;
 import org.jspecify.annotations.Nullable;
-
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.function.Function;
 
 /**
  * Types and converts the calls that {@link TimeRoutines} has, in the place of Calcite, whose dates
@@ -72,7 +71,7 @@ final class TimeCalls {
                                 : Types.nameOf(type));
             }
         }
-        if (!isCertain(call) && types.stream().noneMatch(Types::isTime)) {
+        if (!isCertain(call) && types.stream().noneMatch(TypeNames::isTime)) {
             return null;
         }
         TimeRoutine routine = TimeRoutines.find(name(call), types);
@@ -117,7 +116,7 @@ final class TimeCalls {
                                 type ->
                                         type.equals(TimeRoutines.PARAMETER)
                                                 ? TimeRoutines.UNKNOWN
-                                                : Types.displayName(type))
+                                                : TypeNames.displayName(type))
                         .toList();
         String name = name(call);
         String state = SqlState.UNDEFINED_FUNCTION;

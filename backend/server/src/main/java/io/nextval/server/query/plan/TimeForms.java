@@ -1,11 +1,12 @@
 package io.nextval.server.query.plan;
 
+import io.nextval.jdbc.functions.time.TimeRoutines;
 import io.nextval.server.query.function.Functions;
-import io.nextval.server.query.time.TimeRoutines;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-
+import java.util.List;
+import java.util.Locale;
 import org.apache.calcite.sql.SqlAbstractDateTimeLiteral;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
@@ -21,9 +22,6 @@ import org.apache.calcite.sql.fun.SqlOverlapsOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
-
-import java.util.List;
-import java.util.Locale;
 
 /** Writes the syntax of dates as calls of functions, and refuses the types of time of day. */
 final class TimeForms {

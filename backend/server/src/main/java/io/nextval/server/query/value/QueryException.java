@@ -1,18 +1,16 @@
 package io.nextval.server.query.value;
 
+import io.nextval.jdbc.functions.value.Texts;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
-
 import org.jspecify.annotations.Nullable;
 
 /** Carries an SQL error through Calcite's and our own call chains, which declare none. */
-public final class QueryException extends RuntimeException {
+public final class QueryException extends ValueException {
     private static final long serialVersionUID = 1;
 
-    private final String sqlState;
-    private final String detail;
-    private final String hint;
     private final transient int line;
     private final transient int column;
     private final transient @Nullable QualifiedName missing;
@@ -40,13 +38,17 @@ public final class QueryException extends RuntimeException {
             int line,
             int column,
             @Nullable QualifiedName missing) {
-        super(message, null, true, false);
-        this.sqlState = sqlState;
-        this.detail = "";
-        this.hint = hint;
+        super(sqlState, message, hint);
         this.line = line;
         this.column = column;
         this.missing = missing;
+    }
+
+    /** Returns the error of a function as one of the query. */
+    public static QueryException of(ValueException e) {
+        return e instanceof QueryException known
+                ? known
+                : new QueryException(e.sqlState(), String.valueOf(e.getMessage()), e.hint());
     }
 
     /** Returns the error for a PostgreSQL feature that the query engine lacks. */
@@ -79,22 +81,18 @@ public final class QueryException extends RuntimeException {
     public QueryException at(int newLine, int newColumn) {
         QueryException moved =
                 new QueryException(
-                        sqlState, String.valueOf(getMessage()), hint, newLine, newColumn);
+                        sqlState(), String.valueOf(getMessage()), hint(), newLine, newColumn);
         moved.addSuppressed(this);
         return moved;
-    }
-
-    public String sqlState() {
-        return sqlState;
     }
 
     /** Returns the error as the user gets it. */
     public SqlException toSqlException(String text) {
         return new SqlException(
-                sqlState,
+                sqlState(),
                 String.valueOf(getMessage()),
-                detail,
-                hint,
+                "",
+                hint(),
                 line == 0 ? 0 : Offsets.of(text, line, column) + 1);
     }
 }

@@ -16,9 +16,6 @@ public final class QueryLimits {
     /** Most memory that the rows a query keeps may take, roughly; more is 54000. */
     public static final long HELD_BYTES_MAX = HeapPlan.OF_JVM.queryBytes();
 
-    /** Longest text that a function may make, in UTF-16 units; a longer one is 54000. */
-    static final int TEXT_CHARS_MAX = 1 << 20;
-
     /** Maximum length of a regular expression, in UTF-16 units; more is 2201B. */
     public static final int REGEX_CHARS_MAX = 20_000;
 
@@ -31,9 +28,6 @@ public final class QueryLimits {
 
     /** Maximum estimated size of a compiled regular expression; more is 2201B. */
     public static final int REGEX_INSTRUCTIONS_MAX = 20_000;
-
-    /** Most digits of a numeric, before and behind the point; more is 22003. */
-    public static final int NUMERIC_DIGITS_MAX = 10_000;
 
     /** Longest time that a query may run over its rows; then it is 57014. */
     public static final long RUN_MILLIS_MAX = ServerLimits.QUERY_MILLIS.value();

@@ -1,7 +1,10 @@
 package io.nextval.server.query.value;
 
+import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.sql.SqlState;
-
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
@@ -10,10 +13,6 @@ import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
-
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Maps between PostgreSQL's short type names, which the engine uses, and Calcite's types. */
 public final class Types {
@@ -28,18 +27,15 @@ public final class Types {
      */
     public static final String REGCLASS = "regclass";
 
-    public static final String DATE = "date";
-    public static final String TIMESTAMP = "timestamp";
-    public static final String TIMESTAMPTZ = "timestamptz";
+    public static final String DATE = TypeNames.DATE;
+    public static final String TIMESTAMP = TypeNames.TIMESTAMP;
+    public static final String TIMESTAMPTZ = TypeNames.TIMESTAMPTZ;
 
     /**
      * Calcite's TIME stands for it, which queries cannot use otherwise. Calcite's own intervals
      * have either months or days, and are rescaled by its casts.
      */
-    public static final String INTERVAL = "interval";
-
-    /** Each of these types is cast to those after it where they meet. */
-    public static final List<String> WIDENING = List.of(DATE, TIMESTAMP, TIMESTAMPTZ);
+    public static final String INTERVAL = TypeNames.INTERVAL;
 
     private Types() {}
 
@@ -72,20 +68,9 @@ public final class Types {
 
     /** Returns the name of a type in messages, as PostgreSQL writes it. */
     public static String displayName(RelDataType type) {
-        return type.getSqlTypeName() == SqlTypeName.NULL ? "unknown" : displayName(nameOf(type));
-    }
-
-    public static String displayName(String typeName) {
-        return switch (typeName) {
-            case "int2" -> "smallint";
-            case "int4" -> "integer";
-            case "int8" -> "bigint";
-            case "float8" -> "double precision";
-            case "bool" -> "boolean";
-            case TIMESTAMP -> "timestamp without time zone";
-            case TIMESTAMPTZ -> "timestamp with time zone";
-            default -> typeName;
-        };
+        return type.getSqlTypeName() == SqlTypeName.NULL
+                ? "unknown"
+                : TypeNames.displayName(nameOf(type));
     }
 
     /** Returns Calcite's type of one of our names, or null for a name that is none. */
@@ -136,18 +121,6 @@ public final class Types {
     public static boolean isNumber(RelDataType type) {
         String name = nameOf(type);
         return isInteger(type) || name.equals("numeric") || name.equals("float8");
-    }
-
-    /** Returns whether a type is a date, a timestamp or an interval. */
-    public static boolean isTime(String typeName) {
-        return typeName.equals(INTERVAL) || WIDENING.contains(typeName);
-    }
-
-    /** Returns the wider of two types among {@link #WIDENING}; null for others. */
-    public static @Nullable String wider(String left, String right) {
-        int a = WIDENING.indexOf(left);
-        int b = WIDENING.indexOf(right);
-        return a < 0 || b < 0 ? null : WIDENING.get(Math.max(a, b));
     }
 
     /** True if this is a numeric with a precision that somebody gave. */
@@ -295,7 +268,7 @@ public final class Types {
         @Override
         public @Nullable RelDataType leastRestrictive(List<RelDataType> types) {
             deadline.check();
-            if (types.stream().anyMatch(type -> isTime(nameOf(type)))) {
+            if (types.stream().anyMatch(type -> TypeNames.isTime(nameOf(type)))) {
                 return widestTime(types);
             }
             RelDataType common = super.leastRestrictive(types);
@@ -311,7 +284,10 @@ public final class Types {
             for (RelDataType type : types) {
                 if (type.getSqlTypeName() != SqlTypeName.NULL) {
                     String name = nameOf(type);
-                    widest = widest == null || widest.equals(name) ? name : wider(widest, name);
+                    widest =
+                            widest == null || widest.equals(name)
+                                    ? name
+                                    : TypeNames.wider(widest, name);
                     if (widest == null) {
                         return null;
                     }

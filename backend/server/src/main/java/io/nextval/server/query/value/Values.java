@@ -1,14 +1,10 @@
 package io.nextval.server.query.value;
 
-import io.nextval.wire.IntervalValue;
-
-import org.jspecify.annotations.Nullable;
-
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueOrder;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Order and equality of values. Text is ordered by code points, whatever the locale. */
 public final class Values {
@@ -16,35 +12,7 @@ public final class Values {
 
     /** Compares two values of one kind; numbers of different types compare as numbers. */
     public static int compare(Object left, Object right) {
-        if (left instanceof NamedOid || right instanceof NamedOid) {
-            return compare(NamedOid.number(left), NamedOid.number(right));
-        }
-        if (left instanceof Long a && right instanceof Long b) {
-            return Long.compare(a, b);
-        }
-        if (left instanceof String a && right instanceof String b) {
-            return compareText(a, b);
-        }
-        if (left instanceof Boolean a && right instanceof Boolean b) {
-            return Boolean.compare(a, b);
-        }
-        if (left instanceof Instant a && right instanceof Instant b) {
-            return a.compareTo(b);
-        }
-        if (left instanceof LocalDateTime a && right instanceof LocalDateTime b) {
-            return a.compareTo(b);
-        }
-        if (left instanceof LocalDate a && right instanceof LocalDate b) {
-            return a.compareTo(b);
-        }
-        if (left instanceof IntervalValue a && right instanceof IntervalValue b) {
-            return a.compareTo(b);
-        }
-        if (left instanceof Double || right instanceof Double) {
-            return Double.compare(
-                    ((Number) left).doubleValue() + 0.0, ((Number) right).doubleValue() + 0.0);
-        }
-        return decimal(left).compareTo(decimal(right));
+        return ValueOrder.compare(NamedOid.number(left), NamedOid.number(right));
     }
 
     /** Returns an object that is equal for equal values of one type. */
@@ -95,46 +63,6 @@ public final class Values {
 
     /** Returns the name of a value's type. */
     public static String typeName(Object value) {
-        if (value instanceof Long || value instanceof NamedOid) {
-            return "int8";
-        } else if (value instanceof BigDecimal) {
-            return "numeric";
-        } else if (value instanceof Double) {
-            return "float8";
-        } else if (value instanceof Boolean) {
-            return "bool";
-        } else if (value instanceof LocalDate) {
-            return Types.DATE;
-        } else if (value instanceof LocalDateTime) {
-            return Types.TIMESTAMP;
-        } else if (value instanceof IntervalValue) {
-            return Types.INTERVAL;
-        }
-        return value instanceof Instant ? "timestamptz" : "text";
-    }
-
-    public static BigDecimal decimal(Object number) {
-        if (number instanceof BigDecimal decimal) {
-            return decimal;
-        }
-        return number instanceof Double real
-                ? new BigDecimal(Double.toString(real))
-                : BigDecimal.valueOf((Long) number);
-    }
-
-    private static int compareText(String a, String b) {
-        int length = Math.min(a.length(), b.length());
-        for (int i = 0; i < length; i++) {
-            char x = a.charAt(i);
-            char y = b.charAt(i);
-            if (x != y) {
-                boolean surrogates = Character.isSurrogate(x) && Character.isSurrogate(y);
-                if (surrogates || !(Character.isSurrogate(x) || Character.isSurrogate(y))) {
-                    return Character.compare(x, y);
-                }
-                return Character.isSurrogate(x) ? 1 : -1;
-            }
-        }
-        return Integer.compare(a.length(), b.length());
+        return TypeNames.of(NamedOid.number(value));
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.config.HostPort;
@@ -11,14 +12,10 @@ import io.nextval.server.query.run.QueryData;
 import io.nextval.server.query.run.QuerySource;
 import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
-import io.nextval.server.query.value.Types;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +26,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of the relations, made from a {@link QueryData} one by one. */
 public final class CatalogRows {
@@ -258,7 +256,7 @@ public final class CatalogRows {
                 ordinal,
                 null,
                 "YES",
-                Types.displayName(type),
+                TypeNames.displayName(type),
                 null,
                 type.equals("text") ? (Long) (1L << 30) : null,
                 precision,

@@ -1,12 +1,8 @@
-package io.nextval.server.query.value;
-
-import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
+package io.nextval.jdbc.functions.value;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Arrays, which are texts here, as PostgreSQL writes them: <code>{a,"b c",NULL}</code>. */
 public final class ArrayTexts {
@@ -15,7 +11,7 @@ public final class ArrayTexts {
     /**
      * Returns the elements of an array of one dimension.
      *
-     * @throws QueryException 22P02 for a text that is none, 0AX00 for one of several dimensions
+     * @throws ValueException 22P02 for a text that is none, 0AX00 for one of several dimensions
      */
     public static List<@Nullable String> elements(String text) {
         String array = text.strip();
@@ -42,7 +38,7 @@ public final class ArrayTexts {
                     inQuotes = !inQuotes;
                     quoted = true;
                 } else if (!inQuotes && (c == '{' || c == '}')) {
-                    throw QueryException.notSupported("an array of several dimensions");
+                    throw ValueException.notSupported("an array of several dimensions");
                 } else {
                     element.append(c);
                 }
@@ -65,7 +61,7 @@ public final class ArrayTexts {
     public static String of(@Nullable Object[] values) {
         List<String> elements = new ArrayList<>();
         for (Object value : values) {
-            String text = value == null ? "NULL" : QueryCasts.output(value);
+            String text = value == null ? "NULL" : ValueCasts.output(value);
             boolean plain =
                     value == null
                             || (text.matches("[^\\s{},\"\\\\]+") && !text.equalsIgnoreCase("null"));
@@ -77,48 +73,9 @@ public final class ArrayTexts {
         return array;
     }
 
-    /**
-     * {@code value = ANY (array)} and the like.
-     *
-     * @param arguments the operator, ANY or ALL, the value, the array as a text
-     * @param cast casts an element to the named type
-     */
-    public static @Nullable Boolean compare(
-            @Nullable Object[] arguments, BiFunction<String, String, @Nullable Object> cast) {
-        boolean all = "ALL".equals(arguments[1]);
-        Object value = arguments[2];
-        if (!(arguments[3] instanceof String array)) {
-            return null;
-        }
-        boolean unknown = false;
-        for (String element : elements(array)) {
-            if (value == null || element == null) {
-                unknown = true;
-            } else {
-                Object other = cast.apply(element, Values.typeName(value));
-                int order = other == null ? 0 : Values.compare(value, other);
-                if (holds(String.valueOf(arguments[0]), order) != all) {
-                    return !all;
-                }
-            }
-        }
-        return unknown ? null : (Boolean) all;
-    }
-
-    private static boolean holds(String operator, int order) {
-        return switch (operator) {
-            case "=" -> order == 0;
-            case "<>" -> order != 0;
-            case "<" -> order < 0;
-            case "<=" -> order <= 0;
-            case ">" -> order > 0;
-            default -> order >= 0;
-        };
-    }
-
-    private static QueryException malformed(String text, String hint) {
-        return new QueryException(
-                SqlState.INVALID_TEXT,
+    private static ValueException malformed(String text, String hint) {
+        return new ValueException(
+                ValueException.INVALID_TEXT,
                 "malformed array literal: \"" + Texts.shorten(text) + '"',
                 hint);
     }

@@ -1,13 +1,13 @@
-package io.nextval.server.query.value;
+package io.nextval.jdbc.functions.value;
 
-import io.nextval.sql.Identifier;
-import io.nextval.sql.SqlState;
-
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Texts as they are written in SQL: {@code quote_literal} and its like, and {@code format}. */
 public final class Quoting {
-    private static final int WIDTH_MAX = QueryLimits.TEXT_CHARS_MAX;
+    private static final int WIDTH_MAX = Texts.CHARS_MAX;
+    private static final Pattern PLAIN_NAME = Pattern.compile("[a-z_][a-z0-9_]*+");
 
     private Quoting() {}
 
@@ -17,20 +17,32 @@ public final class Quoting {
         return text.indexOf('\\') >= 0 ? 'E' + quoted : quoted;
     }
 
-    /** {@code format}: %s a text, %I a name, %L a constant, each with a position and a width. */
-    public static String format(@Nullable Object[] arguments) {
-        return new Format(arguments).result();
+    /** Returns a name, in double quotes unless it is a lower-case word. Keywords are not quoted. */
+    static String identifier(String name) {
+        return PLAIN_NAME.matcher(name).matches() ? name : '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /**
+     * {@code format}: %s a text, %I a name, %L a constant, each with a position and a width.
+     *
+     * @param names quotes the argument of %I
+     */
+    public static @Nullable String format(
+            @Nullable Object[] arguments, UnaryOperator<String> names) {
+        return arguments[0] == null ? null : new Format(arguments, names).result();
     }
 
     private static final class Format {
         private final @Nullable Object[] arguments;
+        private final UnaryOperator<String> names;
         private final String template;
         private final StringBuilder result = new StringBuilder();
         private int at;
         private int next = 1;
 
-        Format(@Nullable Object[] arguments) {
+        Format(@Nullable Object[] arguments, UnaryOperator<String> names) {
             this.arguments = arguments;
+            this.names = names;
             this.template = String.valueOf(arguments[0]);
         }
 
@@ -71,8 +83,8 @@ public final class Quoting {
             char type = peek();
             at++;
             if (type != 's' && type != 'I' && type != 'L') {
-                throw new QueryException(
-                        SqlState.INVALID_PARAMETER_VALUE,
+                throw new ValueException(
+                        ValueException.INVALID_PARAMETER_VALUE,
                         "unrecognized format() type specifier \"" + type + '"',
                         "For a single \"%\" use \"%%\".");
             }
@@ -94,7 +106,7 @@ public final class Quoting {
                 position = -1;
             }
             Object value = argument(position);
-            return value == null ? 0 : QueryCasts.integer(value, "int4");
+            return value == null ? 0 : ValueCasts.integer(value, "int4");
         }
 
         /** The digits that come next as a number, -1 for none. */
@@ -104,8 +116,8 @@ public final class Quoting {
                 number = Math.max(number, 0) * 10 + peek() - '0';
                 at++;
                 if (number > Integer.MAX_VALUE) {
-                    throw new QueryException(
-                            SqlState.NUMBER_OUT_OF_RANGE, "number is out of range");
+                    throw new ValueException(
+                            ValueException.NUMBER_OUT_OF_RANGE, "number is out of range");
                 }
             }
             return (int) number;
@@ -113,8 +125,8 @@ public final class Quoting {
 
         private char peek() {
             if (at >= template.length()) {
-                throw new QueryException(
-                        SqlState.INVALID_PARAMETER_VALUE,
+                throw new ValueException(
+                        ValueException.INVALID_PARAMETER_VALUE,
                         "unterminated format() type specifier",
                         "For a single \"%\" use \"%%\".");
             }
@@ -133,19 +145,17 @@ public final class Quoting {
             return arguments[index];
         }
 
-        private static String text(char type, @Nullable Object value) {
+        private String text(char type, @Nullable Object value) {
             if (value == null) {
                 if (type == 'I') {
-                    throw new QueryException(
-                            SqlState.NULL_VALUE_NOT_ALLOWED,
+                    throw new ValueException(
+                            ValueException.NULL_VALUE_NOT_ALLOWED,
                             "null values cannot be formatted as an SQL identifier");
                 }
                 return type == 'L' ? "NULL" : "";
             }
-            String text = QueryCasts.output(value);
-            return type == 's'
-                    ? text
-                    : type == 'I' ? Identifier.quoteIfNeeded(text) : literal(text);
+            String text = ValueCasts.output(value);
+            return type == 's' ? text : type == 'I' ? names.apply(text) : literal(text);
         }
 
         private void pad(String text, boolean left, long width) {
@@ -155,8 +165,8 @@ public final class Quoting {
             result.append(left ? text + spaces : spaces + text);
         }
 
-        private static QueryException wrong(String message) {
-            return new QueryException(SqlState.INVALID_PARAMETER_VALUE, message);
+        private static ValueException wrong(String message) {
+            return new ValueException(ValueException.INVALID_PARAMETER_VALUE, message);
         }
     }
 }

@@ -1,12 +1,8 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Texts;
-import io.nextval.sql.SqlState;
+import io.nextval.jdbc.functions.value.Texts;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -20,6 +16,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code to_char} of a timestamp or an interval, with PostgreSQL's patterns and English names. What
@@ -145,8 +142,8 @@ final class TimeFormat {
 
     private static String number(IntervalValue interval, String name, boolean bare) {
         if (!OF_INTERVALS.contains(name)) {
-            throw new QueryException(
-                    SqlState.FEATURE_NOT_SUPPORTED,
+            throw new ValueException(
+                    ValueException.FEATURE_NOT_SUPPORTED,
                     "the pattern \"" + name + "\" is not supported for an interval",
                     "an interval's pattern may have YYYY MM DD HH24 MI SS MS US");
         }

@@ -1,11 +1,7 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryException;
-import io.nextval.sql.SqlState;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -16,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Time zones by the names that PostgreSQL has for them. */
 public final class Zones {
@@ -47,8 +44,8 @@ public final class Zones {
     static ZoneId of(String name) {
         ZoneId zone = find(name);
         if (zone == null) {
-            throw new QueryException(
-                    SqlState.INVALID_PARAMETER_VALUE,
+            throw new ValueException(
+                    ValueException.INVALID_PARAMETER_VALUE,
                     "time zone " + TimeErrors.quoted(name) + " not recognized",
                     "write a name such as UTC or Europe/Berlin");
         }
@@ -78,8 +75,8 @@ public final class Zones {
         if (offset.months() != 0
                 || offset.days() != 0
                 || Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()) {
-            throw new QueryException(
-                    SqlState.INVALID_PARAMETER_VALUE,
+            throw new ValueException(
+                    ValueException.INVALID_PARAMETER_VALUE,
                     "interval time zone \""
                             + offset
                             + "\" must be at most 18 hours, without months or days");

@@ -1,9 +1,8 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Types;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
-
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.EnumSet;
@@ -62,7 +61,7 @@ final class IntervalReader {
         try {
             return new IntervalReader(text, fields).read();
         } catch (ArithmeticException e) {
-            QueryException overflow = TimeErrors.badIntervalField(text);
+            ValueException overflow = TimeErrors.badIntervalField(text);
             overflow.addSuppressed(e);
             throw overflow;
         }
@@ -73,7 +72,7 @@ final class IntervalReader {
                 fields.isEmpty()
                         ? TimeField.SECOND
                         : TimeField.of(
-                                fields.substring(fields.lastIndexOf('_') + 1), Types.INTERVAL);
+                                fields.substring(fields.lastIndexOf('_') + 1), TypeNames.INTERVAL);
         String rest = text.strip().toLowerCase(Locale.ROOT);
         if (rest.length() > CHARS_MAX) {
             throw bad();
@@ -206,7 +205,7 @@ final class IntervalReader {
                 .longValueExact();
     }
 
-    private QueryException bad() {
-        return TimeErrors.badText(Types.INTERVAL, text);
+    private ValueException bad() {
+        return TimeErrors.badText(TypeNames.INTERVAL, text);
     }
 }

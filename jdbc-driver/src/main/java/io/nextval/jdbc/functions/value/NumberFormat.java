@@ -1,6 +1,4 @@
-package io.nextval.server.query.value;
-
-import io.nextval.sql.SqlState;
+package io.nextval.jdbc.functions.value;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -47,14 +45,14 @@ public final class NumberFormat {
                 case 'S' -> signed = true;
                 case ',', ' ', '%', '-', '/', ':', '(', ')' -> {}
                 default ->
-                        throw new QueryException(
-                                SqlState.FEATURE_NOT_SUPPORTED,
+                        throw new ValueException(
+                                ValueException.FEATURE_NOT_SUPPORTED,
                                 "the pattern \"" + Texts.shorten(pattern) + "\" is not supported",
                                 "a number's pattern may have 9 0 . , D G S FM");
             }
         }
         if (whole + decimals > DIGITS_MAX) {
-            throw QueryException.notSupported("a pattern of more than " + DIGITS_MAX + " digits");
+            throw ValueException.notSupported("a pattern of more than " + DIGITS_MAX + " digits");
         }
     }
 
@@ -73,7 +71,7 @@ public final class NumberFormat {
     }
 
     public static String format(Object value, String pattern) {
-        return new NumberFormat(pattern).of(Values.decimal(value));
+        return new NumberFormat(pattern).of(ValueCasts.decimal(value));
     }
 
     private String of(BigDecimal value) {

@@ -1,4 +1,4 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
 import java.time.Instant;
 import java.time.LocalDateTime;

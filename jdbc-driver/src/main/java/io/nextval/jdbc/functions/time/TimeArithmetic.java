@@ -1,8 +1,7 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.Arithmetic;
+import io.nextval.jdbc.functions.value.Arithmetic;
 import io.nextval.wire.IntervalValue;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

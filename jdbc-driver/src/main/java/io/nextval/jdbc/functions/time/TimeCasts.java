@@ -1,14 +1,9 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryCasts;
-import io.nextval.server.query.value.Types;
-import io.nextval.server.query.value.Values;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.wire.IntervalValue;
 import io.nextval.wire.ValueText;
-
-import org.apache.calcite.rel.type.RelDataType;
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,8 +11,9 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
+import org.jspecify.annotations.Nullable;
 
-/** Casts in a session's time zone. Those without a date or an interval go to {@link QueryCasts}. */
+/** Casts in a session's time zone. Those without a date or an interval go to {@link ValueCasts}. */
 public final class TimeCasts {
     static final int YEAR_MAX = 9_999;
 
@@ -27,22 +23,16 @@ public final class TimeCasts {
 
     private TimeCasts() {}
 
-    /** Casts to a type with its precision, as an explicit CAST does. */
-    public static @Nullable Object cast(
-            @Nullable Object value, RelDataType type, SessionClock clock) {
-        String typeName = Types.nameOf(type);
-        if (!Types.isTime(typeName)) {
-            return QueryCasts.cast(typeName.equals("text") ? shown(value, clock) : value, type);
-        }
-        Object cast = cast(value, typeName, clock);
-        if (cast instanceof Temporal time
-                && !(cast instanceof LocalDate)
-                && type.getPrecision() < PRECISION_MAX) {
-            long step = BigInteger.TEN.pow(PRECISION_MAX - type.getPrecision()).longValue();
+    /** Rounds a timestamp to so many digits of a second; returns any other value as it is. */
+    public static @Nullable Object rounded(@Nullable Object value, int precision) {
+        if (value instanceof Temporal time
+                && !(value instanceof LocalDate)
+                && precision < PRECISION_MAX) {
+            long step = BigInteger.TEN.pow(PRECISION_MAX - precision).longValue();
             long rest = time.get(ChronoField.MICRO_OF_SECOND) % step;
             return checked(time.plus(2 * rest >= step ? step - rest : -rest, ChronoUnit.MICROS));
         }
-        return cast;
+        return value;
     }
 
     /** Casts to one of our types. */
@@ -50,14 +40,14 @@ public final class TimeCasts {
             @Nullable Object value, String typeName, SessionClock clock) {
         if (value == null) {
             return null;
-        } else if (!Types.isTime(typeName)) {
-            return QueryCasts.cast(typeName.equals("text") ? shown(value, clock) : value, typeName);
+        } else if (!TypeNames.isTime(typeName)) {
+            return ValueCasts.cast(typeName.equals("text") ? shown(value, clock) : value, typeName);
         } else if (value instanceof String text) {
-            return typeName.equals(Types.INTERVAL)
+            return typeName.equals(TypeNames.INTERVAL)
                     ? IntervalReader.read(text, "")
                     : checked(TimestampReader.read(text, typeName, clock));
         }
-        return Values.typeName(value).equals(typeName)
+        return TypeNames.of(value).equals(typeName)
                 ? value
                 : checked(converted(value, typeName, clock));
     }
@@ -73,8 +63,8 @@ public final class TimeCasts {
 
     /** From one of date, timestamp and timestamptz to another. */
     static Object converted(Object value, String typeName, SessionClock clock) {
-        if (!(value instanceof Temporal) || typeName.equals(Types.INTERVAL)) {
-            throw QueryCasts.cannot(value, typeName);
+        if (!(value instanceof Temporal) || typeName.equals(TypeNames.INTERVAL)) {
+            throw ValueCasts.cannot(value, typeName);
         }
         LocalDateTime local =
                 value instanceof Instant instant
@@ -83,8 +73,8 @@ public final class TimeCasts {
                                 ? date.atStartOfDay()
                                 : (LocalDateTime) value;
         return switch (typeName) {
-            case Types.DATE -> local.toLocalDate();
-            case Types.TIMESTAMP -> local;
+            case TypeNames.DATE -> local.toLocalDate();
+            case TypeNames.TIMESTAMP -> local;
             default -> value instanceof Instant ? value : clock.instant(local);
         };
     }
@@ -98,7 +88,8 @@ public final class TimeCasts {
                                 && (time.get(ChronoField.YEAR) < 1
                                         || time.get(ChronoField.YEAR) > YEAR_MAX);
         if (outside) {
-            throw TimeErrors.outOfRange(value instanceof LocalDate ? Types.DATE : Types.TIMESTAMP);
+            throw TimeErrors.outOfRange(
+                    value instanceof LocalDate ? TypeNames.DATE : TypeNames.TIMESTAMP);
         }
         return value;
     }

@@ -1,10 +1,8 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Types;
-import io.nextval.sql.SqlState;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
-
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -43,7 +41,7 @@ final class TimestampReader {
             return TimeCasts.converted(
                     Instant.EPOCH, typeName, new SessionClock(ZoneOffset.UTC, clock.now()));
         } else if (lower.matches("[+-]?infinity")) {
-            throw QueryException.notSupported("the " + typeName + " " + TimeErrors.quoted(text));
+            throw ValueException.notSupported("the " + typeName + " " + TimeErrors.quoted(text));
         }
         Matcher form = FORM.matcher(lower);
         if (lower.length() > CHARS_MAX || !form.matches()) {
@@ -53,8 +51,8 @@ final class TimestampReader {
         LocalDate date = date(form, text, clock);
         LocalDateTime local = date.atStartOfDay().plus(micros(form, text), ChronoUnit.MICROS);
         return switch (typeName) {
-            case Types.DATE -> date;
-            case Types.TIMESTAMP -> local;
+            case TypeNames.DATE -> date;
+            case TypeNames.TIMESTAMP -> local;
             default -> Zones.instant(local, zone);
         };
     }
@@ -122,8 +120,8 @@ final class TimestampReader {
         } else if (number(form, "hours") > 15
                 || number(form, "minutes") > 59
                 || number(form, "seconds") > 59) {
-            throw new QueryException(
-                    SqlState.INVALID_TIME_ZONE_DISPLACEMENT,
+            throw new ValueException(
+                    ValueException.INVALID_TIME_ZONE_DISPLACEMENT,
                     "time zone displacement out of range: " + TimeErrors.quoted(text));
         }
         int seconds =

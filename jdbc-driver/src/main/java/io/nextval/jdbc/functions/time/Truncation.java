@@ -1,8 +1,7 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.Types;
+import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.wire.IntervalValue;
-
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,14 +20,14 @@ final class Truncation {
      * A unit below a day keeps the offset, so the two hours at the end of daylight saving differ.
      */
     static Instant of(String unit, Instant time, ZoneId zone) {
-        TimeField field = TimeField.of(unit, Types.TIMESTAMPTZ);
+        TimeField field = TimeField.of(unit, TypeNames.TIMESTAMPTZ);
         ZonedDateTime zoned = time.atZone(zone);
-        LocalDateTime local = of(field, zoned.toLocalDateTime(), unit, Types.TIMESTAMPTZ);
+        LocalDateTime local = of(field, zoned.toLocalDateTime(), unit, TypeNames.TIMESTAMPTZ);
         return field.micros() > 0 ? local.toInstant(zoned.getOffset()) : Zones.instant(local, zone);
     }
 
     static LocalDateTime of(String unit, LocalDateTime time) {
-        return of(TimeField.of(unit, Types.TIMESTAMP), time, unit, Types.TIMESTAMP);
+        return of(TimeField.of(unit, TypeNames.TIMESTAMP), time, unit, TypeNames.TIMESTAMP);
     }
 
     private static LocalDateTime of(
@@ -70,6 +69,6 @@ final class Truncation {
         } else if (field == TimeField.DAY) {
             return new IntervalValue(interval.months(), interval.days(), 0);
         }
-        throw TimeErrors.unsupportedUnit(field.name().toLowerCase(Locale.ROOT), Types.INTERVAL);
+        throw TimeErrors.unsupportedUnit(field.name().toLowerCase(Locale.ROOT), TypeNames.INTERVAL);
     }
 }

@@ -1,10 +1,7 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.Values;
+import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.wire.IntervalValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,6 +10,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
+import org.jspecify.annotations.Nullable;
 
 /** {@code extract} and {@code date_part}; the results have the digits that PostgreSQL gives. */
 final class Extraction {
@@ -23,7 +21,7 @@ final class Extraction {
 
     /** Returns a field of a date, timestamp, timestamptz or interval. */
     static BigDecimal of(String unit, Object value, SessionClock clock) {
-        String typeName = Values.typeName(value);
+        String typeName = TypeNames.of(value);
         TimeField field = TimeField.of(unit, typeName);
         BigDecimal result;
         if (value instanceof IntervalValue interval) {

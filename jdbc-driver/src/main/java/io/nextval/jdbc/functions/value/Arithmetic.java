@@ -1,8 +1,4 @@
-package io.nextval.server.query.value;
-
-import io.nextval.sql.SqlState;
-
-import org.apache.calcite.sql.SqlKind;
+package io.nextval.jdbc.functions.value;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -10,25 +6,37 @@ import java.math.RoundingMode;
 
 /** Arithmetic with PostgreSQL's errors: nothing overflows silently, nothing is divided by 0. */
 public final class Arithmetic {
+    /** Most digits of a numeric, before and after the point; more is 22003. */
+    public static final int DIGITS_MAX = 10_000;
+
     private static final int SIGNIFICANT_DIGITS_MIN = 16;
     private static final int DIGITS_PER_GROUP = 4;
+
+    /** The operators with two operands. */
+    public enum Operator {
+        PLUS,
+        MINUS,
+        TIMES,
+        DIVIDE,
+        MOD
+    }
 
     private Arithmetic() {}
 
     /** Computes {@code left op right} in one of our number types. */
-    public static Object binary(SqlKind kind, Object left, Object right, String typeName) {
+    public static Object binary(Operator kind, Object left, Object right, String typeName) {
         if (typeName.equals("float8")) {
             return real(kind, ((Number) left).doubleValue(), ((Number) right).doubleValue());
         }
         if (left instanceof Long a && right instanceof Long b && !typeName.equals("numeric")) {
             return inRange(integer(kind, a, b), typeName);
         }
-        return checked(decimal(kind, Values.decimal(left), Values.decimal(right)));
+        return checked(decimal(kind, ValueCasts.decimal(left), ValueCasts.decimal(right)));
     }
 
     public static Object negate(Object value, String typeName) {
         if (value instanceof Long number) {
-            return inRange(integer(SqlKind.MINUS, 0, number), typeName);
+            return inRange(integer(Operator.MINUS, 0, number), typeName);
         }
         return value instanceof BigDecimal number ? number.negate() : -(Double) value;
     }
@@ -42,12 +50,12 @@ public final class Arithmetic {
                     default -> true;
                 };
         if (!fits) {
-            throw outOfRange(typeName);
+            throw ValueCasts.outOfRange(typeName);
         }
         return value;
     }
 
-    private static long integer(SqlKind kind, long a, long b) {
+    private static long integer(Operator kind, long a, long b) {
         try {
             return switch (kind) {
                 case PLUS -> Math.addExact(a, b);
@@ -65,17 +73,16 @@ public final class Arithmetic {
                     }
                     yield b == -1 ? 0 : a % b;
                 }
-                default -> throw new IllegalArgumentException(kind.toString());
             };
         } catch (ArithmeticException e) {
-            QueryException overflow = outOfRange("int8");
+            ValueException overflow = ValueCasts.outOfRange("int8");
             overflow.addSuppressed(e);
             throw overflow;
         }
     }
 
-    private static double real(SqlKind kind, double a, double b) {
-        if ((kind == SqlKind.DIVIDE || kind == SqlKind.MOD) && b == 0) {
+    private static double real(Operator kind, double a, double b) {
+        if ((kind == Operator.DIVIDE || kind == Operator.MOD) && b == 0) {
             throw divisionByZero();
         }
         double result =
@@ -85,15 +92,15 @@ public final class Arithmetic {
                     case TIMES -> a * b;
                     case DIVIDE -> a / b;
                     case MOD -> a % b;
-                    default -> throw new IllegalArgumentException(kind.toString());
                 };
         if (Double.isInfinite(result) && !Double.isInfinite(a) && !Double.isInfinite(b)) {
-            throw new QueryException(SqlState.NUMBER_OUT_OF_RANGE, "value out of range: overflow");
+            throw new ValueException(
+                    ValueException.NUMBER_OUT_OF_RANGE, "value out of range: overflow");
         }
         return result;
     }
 
-    private static BigDecimal decimal(SqlKind kind, BigDecimal a, BigDecimal b) {
+    private static BigDecimal decimal(Operator kind, BigDecimal a, BigDecimal b) {
         return switch (kind) {
             case PLUS -> a.add(b);
             case MINUS -> a.subtract(b);
@@ -105,7 +112,6 @@ public final class Arithmetic {
                 }
                 yield a.remainder(b);
             }
-            default -> throw new IllegalArgumentException(kind.toString());
         };
     }
 
@@ -123,7 +129,7 @@ public final class Arithmetic {
         }
         int scale = SIGNIFICANT_DIGITS_MIN - weight * DIGITS_PER_GROUP;
         scale = Math.max(Math.max(scale, 0), Math.max(a.scale(), b.scale()));
-        return a.divide(b, Math.min(scale, QueryLimits.NUMERIC_DIGITS_MAX), RoundingMode.HALF_UP);
+        return a.divide(b, Math.min(scale, DIGITS_MAX), RoundingMode.HALF_UP);
     }
 
     /** The power of 10,000 of a number's first group of digits. */
@@ -139,22 +145,16 @@ public final class Arithmetic {
 
     /** Returns the number if it has no more digits than are served. */
     public static BigDecimal checked(BigDecimal number) {
-        if (Math.abs((long) number.scale()) > QueryLimits.NUMERIC_DIGITS_MAX
-                || number.precision() > QueryLimits.NUMERIC_DIGITS_MAX) {
-            throw new QueryException(
-                    SqlState.NUMBER_OUT_OF_RANGE,
+        if (Math.abs((long) number.scale()) > DIGITS_MAX || number.precision() > DIGITS_MAX) {
+            throw new ValueException(
+                    ValueException.NUMBER_OUT_OF_RANGE,
                     "value overflows numeric format",
-                    "numbers may have " + QueryLimits.NUMERIC_DIGITS_MAX + " digits");
+                    "numbers may have " + DIGITS_MAX + " digits");
         }
         return number;
     }
 
-    public static QueryException divisionByZero() {
-        return new QueryException(SqlState.DIVISION_BY_ZERO, "division by zero");
-    }
-
-    private static QueryException outOfRange(String typeName) {
-        return new QueryException(
-                SqlState.NUMBER_OUT_OF_RANGE, Types.displayName(typeName) + " out of range");
+    public static ValueException divisionByZero() {
+        return new ValueException(ValueException.DIVISION_BY_ZERO, "division by zero");
     }
 }

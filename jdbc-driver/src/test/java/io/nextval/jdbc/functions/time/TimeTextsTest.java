@@ -1,19 +1,17 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.server.query.value.QueryException;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The readers of dates and intervals, given texts that are nearly right. */
 @Timeout(60)
@@ -46,7 +44,7 @@ final class TimeTextsTest {
                             .as(text)
                             .isEqualTo(value);
                     read.merge(type, 1, Integer::sum);
-                } catch (QueryException e) {
+                } catch (ValueException e) {
                     assertThat(e.sqlState()).as(text).startsWith("22");
                 }
             }

@@ -1,11 +1,12 @@
-package io.nextval.server.query.value;
-
-import io.nextval.sql.SqlState;
+package io.nextval.jdbc.functions.value;
 
 import java.util.Locale;
 
 /** String functions that count characters, not UTF-16 units, and bound what they make. */
 public final class Texts {
+    /** Longest text that a function may return, in UTF-16 units; a longer one is 54000. */
+    public static final int CHARS_MAX = 1 << 20;
+
     private static final int SHOWN_CHARS_MAX = 64;
 
     private Texts() {}
@@ -15,7 +16,7 @@ public final class Texts {
     }
 
     /** The first {@code count} characters. */
-    static String left(String text, long count) {
+    public static String left(String text, long count) {
         return count >= text.length() ? text : text.substring(0, offset(text, count));
     }
 
@@ -34,8 +35,8 @@ public final class Texts {
     /** SQL's substring: {@code from} is 1-based and may lie before the text. */
     public static String substring(String text, long from, long count) {
         if (count < 0) {
-            throw new QueryException(
-                    SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
+            throw new ValueException(
+                    ValueException.SUBSTRING_ERROR, "negative substring length not allowed");
         }
         long end = from > Long.MAX_VALUE - count ? Long.MAX_VALUE : from + count;
         long start = Math.max(from, 1);
@@ -142,8 +143,8 @@ public final class Texts {
 
     public static String splitPart(String text, String delimiter, long field) {
         if (field == 0) {
-            throw new QueryException(
-                    SqlState.INVALID_PARAMETER_VALUE, "field position must not be zero");
+            throw new ValueException(
+                    ValueException.INVALID_PARAMETER_VALUE, "field position must not be zero");
         }
         if (delimiter.isEmpty()) {
             return field == 1 || field == -1 ? text : "";
@@ -200,13 +201,13 @@ public final class Texts {
     }
 
     public static void checkLength(long chars) {
-        if (chars > QueryLimits.TEXT_CHARS_MAX) {
-            throw new QueryException(
-                    SqlState.PROGRAM_LIMIT,
+        if (chars > CHARS_MAX) {
+            throw new ValueException(
+                    ValueException.PROGRAM_LIMIT,
                     "a string in the query would have "
                             + chars
                             + " characters; the limit is "
-                            + QueryLimits.TEXT_CHARS_MAX);
+                            + CHARS_MAX);
         }
     }
 

@@ -1,16 +1,14 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Types;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operator or function of dates, for one list of argument types.
@@ -66,9 +64,9 @@ public record TimeRoutine(String name, List<String> parameters, String result, B
             Object value = body.apply(new Arguments(arguments, clock));
             return value == null ? null : TimeCasts.checked(value);
         } catch (ArithmeticException | DateTimeException e) {
-            QueryException overflow =
+            ValueException overflow =
                     TimeErrors.outOfRange(
-                            result.equals(Types.TIMESTAMPTZ) ? Types.TIMESTAMP : result);
+                            result.equals(TypeNames.TIMESTAMPTZ) ? TypeNames.TIMESTAMP : result);
             overflow.addSuppressed(e);
             throw overflow;
         }

@@ -1,12 +1,9 @@
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
-import io.nextval.server.query.value.QueryException;
-import io.nextval.server.query.value.Types;
-import io.nextval.server.query.value.Values;
+import io.nextval.jdbc.functions.value.TypeNames;
+import io.nextval.jdbc.functions.value.ValueException;
+import io.nextval.jdbc.functions.value.ValueOrder;
 import io.nextval.wire.IntervalValue;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -19,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The operators and functions of dates, and the choice among those of one name. Any thread. */
 public final class TimeRoutines {
@@ -153,7 +151,7 @@ public final class TimeRoutines {
                 "date_trunc",
                 "text interval",
                 "interval",
-                a -> Truncation.of(TimeField.of(a.text(0), Types.INTERVAL), a.interval(1)));
+                a -> Truncation.of(TimeField.of(a.text(0), TypeNames.INTERVAL), a.interval(1)));
         for (String type : List.of("timestamptz", "timestamp", "interval")) {
             add("extract", "text " + type, "numeric", TimeRoutines::field);
             add("date_part", "text " + type, "float8", a -> field(a).doubleValue());
@@ -195,7 +193,7 @@ public final class TimeRoutines {
                     "date",
                     type,
                     "date",
-                    a -> TimeCasts.cast(a.values().get(0), Types.DATE, a.clock()));
+                    a -> TimeCasts.cast(a.values().get(0), TypeNames.DATE, a.clock()));
         }
         add(
                 "make_date",
@@ -257,7 +255,7 @@ public final class TimeRoutines {
     }
 
     private static List<TimeRoutine> extremes(String name, int count) {
-        Comparator<Object> ascending = Values::compare;
+        Comparator<Object> ascending = ValueOrder::compare;
         Comparator<Object> order = name.equals("least") ? ascending.reversed() : ascending;
         // Of equal values the first one wins: intervals can be equal and look different.
         TimeRoutine.Body body =
@@ -265,7 +263,11 @@ public final class TimeRoutines {
                         a.values().stream()
                                 .reduce((x, y) -> order.compare(y, x) > 0 ? y : x)
                                 .orElse(null);
-        return Stream.of(Types.DATE, Types.TIMESTAMP, Types.TIMESTAMPTZ, Types.INTERVAL)
+        return Stream.of(
+                        TypeNames.DATE,
+                        TypeNames.TIMESTAMP,
+                        TypeNames.TIMESTAMPTZ,
+                        TypeNames.INTERVAL)
                 .map(type -> new TimeRoutine(name, Collections.nCopies(count, type), type, body))
                 .toList();
     }
@@ -278,8 +280,8 @@ public final class TimeRoutines {
             String wanted = routine.parameters().get(i);
             if (type.equals(UNKNOWN)) {
                 cost += routine.name().length() == 1 && !types.contains(wanted) ? 1 : 0;
-            } else if (wanted.equals(Types.wider(type, wanted))) {
-                cost += 2 * (Types.WIDENING.indexOf(wanted) - Types.WIDENING.indexOf(type));
+            } else if (wanted.equals(TypeNames.wider(type, wanted))) {
+                cost += 2 * (TypeNames.WIDENING.indexOf(wanted) - TypeNames.WIDENING.indexOf(type));
             } else if (!type.equals(PARAMETER)
                     && !type.equals(wanted)
                     && !isNumberFor(type, wanted)) {
@@ -290,7 +292,7 @@ public final class TimeRoutines {
     }
 
     private static boolean isNumberFor(String type, String wanted) {
-        return (type.startsWith("int") && !type.equals(Types.INTERVAL))
+        return (type.startsWith("int") && !type.equals(TypeNames.INTERVAL))
                 ? wanted.equals("int8") || wanted.equals("float8")
                 : type.equals("numeric") && wanted.equals("float8");
     }
@@ -300,7 +302,7 @@ public final class TimeRoutines {
         try {
             return TimeArithmetic.plus(sum, next);
         } catch (ArithmeticException e) {
-            QueryException overflow = TimeErrors.outOfRange(Types.INTERVAL);
+            ValueException overflow = TimeErrors.outOfRange(TypeNames.INTERVAL);
             overflow.addSuppressed(e);
             throw overflow;
         }

@@ -8,6 +8,6 @@
  * range from 1 to 9999. Every class is immutable or confined to one thread.
  */
 @NullMarked
-package io.nextval.server.query.time;
+package io.nextval.jdbc.functions.time;
 
 import org.jspecify.annotations.NullMarked;
