@@ -18,9 +18,6 @@ import io.nextval.wire.Retry;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -29,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One cluster, as all connections of the JVM share it; got from {@link Clients}. Any thread. */
 public final class Client {
@@ -114,11 +112,12 @@ public final class Client {
         String schema = prepared.schema();
         String sql = prepared.sql();
         Program program = prepared.program();
-        String timeZone = zone.equals(ZoneOffset.UTC) ? Execute.UTC : zone.getId();
+        String timeZone = timeZone(zone);
         Frame reply =
                 program.kind() == ProgramKind.COMMAND
                         ? once(
-                                new CommandRequest(program.slot(), schema, sql, parameters),
+                                new CommandRequest(
+                                        program.slot(), schema, sql, parameters, timeZone),
                                 deadline)
                         : ask(
                                 prepared,
@@ -142,7 +141,8 @@ public final class Client {
             return 0;
         }
         WriteRequest request =
-                new CommandRequest(Program.CATALOG_SLOT, schema, Execute.EACH, statements);
+                new CommandRequest(
+                        Program.CATALOG_SLOT, schema, Execute.EACH, statements, Execute.UTC);
         Frame reply;
         try {
             reply = once(request, deadline);
@@ -157,6 +157,10 @@ public final class Client {
             return 0;
         }
         throw RetryingCall.failure(reply);
+    }
+
+    private static String timeZone(ZoneId zone) {
+        return zone.equals(ZoneOffset.UTC) ? Execute.UTC : zone.getId();
     }
 
     private static ClientException ofSeveral(ClientException e, int others) {
@@ -176,6 +180,7 @@ public final class Client {
     public List<Result> numbersOfKeys(
             List<PreparedProgram> prepared,
             List<List<@Nullable Object>> parameters,
+            ZoneId zone,
             Deadline deadline)
             throws ClientException {
         List<RetryingCall> calls = new ArrayList<>();
@@ -188,7 +193,14 @@ public final class Client {
                     }
                 }
                 PreparedProgram each = prepared.get(i);
-                Frame request = new Execute(-1, null, each.schema(), each.sql(), parameters.get(i));
+                Frame request =
+                        new Execute(
+                                -1,
+                                null,
+                                each.schema(),
+                                each.sql(),
+                                parameters.get(i),
+                                timeZone(zone));
                 RetryingCall call =
                         new RetryingCall(
                                 cluster, cluster.groupOf(each.program().slot()), request, null);
@@ -222,7 +234,7 @@ public final class Client {
 
     /** Runs a command, once, at the owner of a slot; of names without a schema there. */
     Result command(int slot, String schema, String sql, Deadline deadline) throws ClientException {
-        Frame reply = once(new CommandRequest(slot, schema, sql, List.of()), deadline);
+        Frame reply = once(new CommandRequest(slot, schema, sql, List.of(), Execute.UTC), deadline);
         if (reply instanceof Result result) {
             return result;
         }

@@ -4,17 +4,16 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Ticket;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
-
 /** Runs a command as text at the leader of the group that owns its slot. */
-record CommandRequest(int slot, String schema, String sql, List<@Nullable Object> parameters)
+record CommandRequest(
+        int slot, String schema, String sql, List<@Nullable Object> parameters, String timeZone)
         implements WriteRequest {
     @Override
     public Frame frame(int group, Ticket ticket) {
-        return new Execute(group, ticket, schema, sql, parameters);
+        return new Execute(group, ticket, schema, sql, parameters, timeZone);
     }
 
     @Override

@@ -6,11 +6,9 @@ import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** A SQL text, what it means, and the sequences it works with, in the program's order. */
 public final class PreparedProgram {
@@ -32,8 +30,10 @@ public final class PreparedProgram {
     private final Program program;
     private final List<SequenceHandle> sequences;
     private final List<ResultColumn> columns;
+    private final List<ProgramColumn> steps;
     private final int[] drawsPerRow;
     private final int[] ranks;
+    private final boolean aggregates;
     private final Shape shape;
     private final @Nullable String firstWrite;
 
@@ -50,10 +50,17 @@ public final class PreparedProgram {
         this.sequences = List.copyOf(sequences);
         this.columns = program.columns().stream().map(PreparedProgram::column).toList();
         this.drawsPerRow = new int[sequences.size()];
-        this.ranks = new int[program.columns().size()];
+        this.steps =
+                isComputed()
+                        ? program.rows().inputs().stream()
+                                .map(input -> new ProgramColumn("", "int8", input))
+                                .toList()
+                        : program.columns();
+        this.aggregates = program.columns().stream().anyMatch(c -> hasAggregate(c.source()));
+        this.ranks = new int[steps.size()];
         String write = null;
         for (int i = 0; i < ranks.length; i++) {
-            ColumnSource source = program.columns().get(i).source();
+            ColumnSource source = steps.get(i).source();
             if (source instanceof ColumnSource.NextOf next) {
                 ranks[i] = drawsPerRow[next.sequence()]++;
                 write = write == null ? "nextval()" : write;
@@ -89,6 +96,21 @@ public final class PreparedProgram {
     /** The labels and types of the rows. */
     public List<ResultColumn> columns() {
         return columns;
+    }
+
+    /** Whether the columns are expressions over the {@link #steps}. */
+    public boolean isComputed() {
+        return !program.rows().inputs().isEmpty() && !program.computesNames();
+    }
+
+    /** What each row evaluates in order: the inputs of a computed program, or else the columns. */
+    public List<ProgramColumn> steps() {
+        return steps;
+    }
+
+    /** Whether all rows are aggregated into one. */
+    public boolean aggregates() {
+        return aggregates;
     }
 
     /** Whether running it gives rows and not an update count. */
@@ -134,9 +156,15 @@ public final class PreparedProgram {
         return drawsPerRow[sequence];
     }
 
-    /** Which of its sequence's draws of a row the column shows, from 0, from left to right. */
-    public int rank(int column) {
-        return ranks[column];
+    /** Which of its sequence's draws of a row the step is, from 0, from left to right. */
+    public int rank(int step) {
+        return ranks[step];
+    }
+
+    private static boolean hasAggregate(ColumnSource source) {
+        return source instanceof ColumnSource.Call call
+                ? call.arguments().stream().anyMatch(PreparedProgram::hasAggregate)
+                : source instanceof ColumnSource.Aggregate;
     }
 
     private static ResultColumn column(ProgramColumn column) {
@@ -148,7 +176,7 @@ public final class PreparedProgram {
         if (program.kind() != ProgramKind.ROWS) {
             return Shape.NONE;
         }
-        for (ProgramColumn column : program.columns()) {
+        for (ProgramColumn column : steps) {
             if (column.source() instanceof ColumnSource.CurrentOf
                     || column.source() instanceof ColumnSource.Last
                     || column.source() instanceof ColumnSource.SetTo) {
@@ -159,6 +187,7 @@ public final class PreparedProgram {
                         && drawsPerRow.length == 1
                         && drawsPerRow[0] == 1
                         && !program.rows().series()
+                        && !isComputed()
                         && program.columns().get(0).typeName().equals("int8")
                 ? Shape.ONE_VALUE
                 : Shape.GRANTS;

@@ -1,13 +1,14 @@
 package io.nextval.wire;
 
+import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionAction;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a SQL text means, with all that is needed to run it as its kind says. {@code tag} names the
@@ -16,8 +17,9 @@ import java.util.List;
  * every node knows where to send it, but only the leader of {@code slot} answers.
  *
  * <p>If {@code nameParameters} (1-based) is not empty, only it, the tag and the parameter types are
- * given: the client sends the text again with a {@link NameArgument} for each of them. A COMMAND
- * lists in {@code sequences} those that it drops, so that the session forgets them.
+ * given: the client sends the text again with a {@link NameArgument} for each of them. A number
+ * above the parameter count stands for a computed name, see {@link #computedName}. A COMMAND lists
+ * in {@code sequences} those that it drops, so that the session forgets them.
  */
 public record Program(
         ProgramKind kind,
@@ -41,6 +43,17 @@ public record Program(
         sequences = List.copyOf(sequences);
         actions = List.copyOf(actions);
         notices = List.copyOf(notices);
+    }
+
+    /** The expression of the name with this number; null if it is a parameter. */
+    public @Nullable ColumnSource computedName(int nameParameter) {
+        int input = nameParameter - parameterTypes.size() - 1;
+        return input < 0 ? null : rows.inputs().get(input);
+    }
+
+    /** Returns whether the client computes a sequence name before it compiles the text again. */
+    public boolean computesNames() {
+        return !nameParameters.isEmpty() && !rows.inputs().isEmpty();
     }
 
     /** The same program with further notices. */

@@ -31,6 +31,9 @@ public final class WireLimits {
     /** Most places of a decimal value after or before its point. */
     public static final int DECIMAL_SCALE_MAX = 16_383;
 
+    /** Deepest nesting of the calls in a column of a {@link Program}. */
+    public static final int CALL_DEPTH_MAX = 200;
+
     /** Number of slots that sequence names hash to. */
     public static final int SLOTS = 4096;
 

@@ -2,6 +2,7 @@ package io.nextval.sql;
 
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.CounterCall;
+import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.statement.ShowCounters;
 import java.util.StringJoiner;
@@ -26,9 +27,15 @@ final class CounterText {
         arguments.add(ExpressionText.sequence(call.sequence()));
         call.values().forEach(value -> arguments.add(ExpressionText.of(value)));
         call.named().forEach(argument -> arguments.add(of(argument)));
-        boolean plain = call.label().equals(call.function().word());
+        Expression around = call.around();
+        boolean plain =
+                call.label()
+                        .equals(
+                                around == null
+                                        ? call.function().word()
+                                        : ExpressionText.label(around));
         return "SELECT "
-                + arguments
+                + (around == null ? arguments : ExpressionText.of(around, arguments.toString()))
                 + (plain ? "" : " AS " + Identifier.quoteIfNeeded(call.label()));
     }
 

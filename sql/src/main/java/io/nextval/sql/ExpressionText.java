@@ -2,10 +2,13 @@ package io.nextval.sql;
 
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.SequenceReference;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** Writes expressions as canonical SQL, and names columns that have no alias. */
 public final class ExpressionText {
@@ -15,6 +18,13 @@ public final class ExpressionText {
     private ExpressionText() {}
 
     static String of(Expression expression) {
+        return of(expression, null);
+    }
+
+    /**
+     * @param column the text of every column; null for its name
+     */
+    static String of(Expression expression, @Nullable String column) {
         if (expression instanceof Expression.NextValue next) {
             return "nextval(" + sequence(next.sequence()) + ")";
         } else if (expression instanceof Expression.CurrentValue current) {
@@ -29,13 +39,48 @@ public final class ExpressionText {
         } else if (expression instanceof Expression.NumberFor number) {
             return "number_for(" + sequence(number.sequence()) + ", " + of(number.key()) + ")";
         } else if (expression instanceof Expression.Cast cast) {
-            return "CAST(" + of(cast.operand()) + " AS " + cast.typeName() + ")";
+            return "CAST(" + of(cast.operand(), column) + " AS " + cast.typeName() + ")";
         } else if (expression instanceof Expression.SessionValue session) {
             return session(session.name());
         } else if (expression instanceof Expression.Literal literal) {
             return literal(literal);
+        } else if (expression instanceof Expression.Call call) {
+            return call(call, column);
+        } else if (expression instanceof Expression.Column
+                || expression instanceof Expression.SeriesValue) {
+            return column != null ? column : Identifier.quoteIfNeeded(label(expression));
         }
         return expression instanceof Expression.LastValue ? "lastval()" : "?";
+    }
+
+    private static String call(Expression.Call call, @Nullable String column) {
+        List<String> operands = call.operands().stream().map(each -> of(each, column)).toList();
+        if (call.isOperator()) {
+            return operands.size() == 1
+                    ? "(" + call.name() + " (" + operands.get(0) + "))"
+                    : "(" + String.join(" " + call.name() + " ", operands) + ")";
+        }
+        String separator = call.name().equals("extract") ? " FROM " : ", ";
+        boolean star = operands.isEmpty() && call.name().equals("count");
+        return call.name() + "(" + (star ? "*" : String.join(separator, operands)) + ")";
+    }
+
+    static String of(ForwardSetval set) {
+        String name = set.sequence().toSql();
+        Expression bound = set.bound();
+        String value =
+                bound == null ? "greatest(last_value, " + of(set.value()) + ")" : of(set.value());
+        return "SELECT setval("
+                + string(name)
+                + ", "
+                + value
+                + ")"
+                + (set.label().equals("setval")
+                        ? ""
+                        : " AS " + Identifier.quoteIfNeeded(set.label()))
+                + " FROM "
+                + name
+                + (bound == null ? "" : " WHERE last_value < " + of(bound));
     }
 
     static String of(AccountCall call) {
@@ -64,15 +109,26 @@ public final class ExpressionText {
             return "number_for";
         } else if (expression instanceof Expression.SessionValue session) {
             return session.name();
+        } else if (expression instanceof Expression.Call call) {
+            return call.isOperator() ? NO_LABEL : call.name();
+        } else if (expression instanceof Expression.Column column) {
+            return column.name();
+        } else if (expression instanceof Expression.SeriesValue series) {
+            return series.name();
         } else if (expression instanceof Expression.Cast cast) {
             String inner = label(cast.operand());
             boolean unnamed =
                     inner.equals(NO_LABEL)
                             || (cast.operand() instanceof Expression.Cast below
-                                    && inner.equals(below.typeName()));
-            return unnamed ? cast.typeName() : inner;
+                                    && inner.equals(typeLabel(below)));
+            return unnamed ? typeLabel(cast) : inner;
         }
         return NO_LABEL;
+    }
+
+    private static String typeLabel(Expression.Cast cast) {
+        int limits = cast.typeName().indexOf('(');
+        return limits < 0 ? cast.typeName() : cast.typeName().substring(0, limits);
     }
 
     public static String string(String text) {
@@ -80,6 +136,9 @@ public final class ExpressionText {
     }
 
     static String sequence(SequenceReference sequence) {
+        if (sequence instanceof SequenceReference.Computed computed) {
+            return of(computed.name());
+        }
         return sequence instanceof SequenceReference.Named named
                 ? string(named.name().toSql())
                 : "?";

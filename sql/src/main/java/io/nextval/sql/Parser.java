@@ -7,10 +7,9 @@ import io.nextval.sql.reading.StatementReader;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.SourceText;
-
-import org.apache.calcite.sql.SqlNode;
-
 import java.util.List;
+import org.apache.calcite.sql.SqlNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads SQL. Callable from any thread; keeps nothing between calls.
@@ -52,13 +51,7 @@ public final class Parser {
      */
     public static Reading read(String sql) throws SqlException {
         try {
-            SourceText source = SourceText.of(sql);
-            Statement statement = new StatementReader(source).read();
-            String folded = source.foldedBackticks();
-            return new Reading(
-                    statement,
-                    folded == null ? null : new StatementReader(SourceText.of(folded)).read(),
-                    source.notices());
+            return readPlainFirst(sql);
         } catch (SqlException e) {
             throw Secrets.withoutThem(OddSpaces.explained(e, sql), sql);
         } catch (StackOverflowError e) {
@@ -70,6 +63,32 @@ public final class Parser {
             unreadable.initCause(e);
             throw unreadable;
         }
+    }
+
+    /** The first attempt yields the error that clients of wire protocols 1 to 4 get. */
+    private static Reading readPlainFirst(String sql) throws SqlException {
+        try {
+            return read(sql, null);
+        } catch (SqlException e) {
+            if (!e.sqlState().equals(SqlState.FEATURE_NOT_SUPPORTED)
+                    && !e.sqlState().equals(SqlState.UNDEFINED_FUNCTION)) {
+                throw e;
+            }
+            return read(sql, e);
+        }
+    }
+
+    private static Reading read(String sql, @Nullable SqlException withoutExpressions)
+            throws SqlException {
+        boolean computed = withoutExpressions != null;
+        SourceText source = SourceText.of(sql);
+        Statement statement = new StatementReader(source, computed).read();
+        String folded = source.foldedBackticks();
+        return new Reading(
+                statement,
+                folded == null ? null : new StatementReader(SourceText.of(folded), computed).read(),
+                source.notices(),
+                withoutExpressions);
     }
 
     /**

@@ -1,10 +1,8 @@
 package io.nextval.sql;
 
 import io.nextval.sql.statement.Statement;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement, and what its reader should know of how it was understood.
@@ -14,8 +12,14 @@ import java.util.List;
  *     without quotes are; null if that is the same
  * @param notices what was taken although it has no effect here, or another one than elsewhere; a
  *     sentence each, without a full stop
+ * @param withoutExpressions the error for a client that cannot evaluate expressions around sequence
+ *     functions; null if the statement has none
  */
-public record Reading(Statement statement, @Nullable Statement folded, List<String> notices) {
+public record Reading(
+        Statement statement,
+        @Nullable Statement folded,
+        List<String> notices,
+        @Nullable SqlException withoutExpressions) {
     public Reading {
         notices = List.copyOf(notices);
     }

@@ -19,7 +19,9 @@ import io.nextval.sql.statement.DropSchema;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Explain;
+import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Query;
@@ -50,6 +52,8 @@ public final class StatementText {
     public static String of(Statement statement) {
         if (statement instanceof Select select) {
             return select(select);
+        } else if (statement instanceof ForwardSetval set) {
+            return ExpressionText.of(set);
         } else if (statement instanceof Query query) {
             return query.text();
         } else if (statement instanceof CreateSequence create) {
@@ -233,13 +237,30 @@ public final class StatementText {
             boolean plain = item.label().equals(ExpressionText.label(item.expression()));
             items.add(plain ? text : text + " AS " + Identifier.quoteIfNeeded(item.label()));
         }
-        if (select.rows() instanceof RowSource.Series series) {
+        if (!select.subquery().isEmpty()) {
+            Select inner = new Select(select.subquery(), select.rows(), select.parameterCount());
+            return "SELECT " + items + " FROM (" + select(inner) + ") AS subquery";
+        } else if (select.rows() instanceof RowSource.Series series) {
             List<String> bounds =
                     List.of(ExpressionText.of(series.from()), ExpressionText.of(series.to()));
-            return "SELECT " + items + " FROM generate_series(" + String.join(", ", bounds) + ")";
+            return "SELECT "
+                    + items
+                    + " FROM generate_series("
+                    + String.join(", ", bounds)
+                    + ")"
+                    + seriesAlias(select);
         }
         return "SELECT "
                 + items
                 + (select.rows() instanceof RowSource.LimitedRow ? " LIMIT ?" : "");
+    }
+
+    private static String seriesAlias(Select select) {
+        for (Expression node : select.nodes()) {
+            if (node instanceof Expression.SeriesValue) {
+                return " AS " + ExpressionText.of(node);
+            }
+        }
+        return "";
     }
 }

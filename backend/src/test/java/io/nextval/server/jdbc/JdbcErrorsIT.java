@@ -6,19 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
-
 import io.nextval.testkit.ClientRelay;
 import io.nextval.testkit.Waits;
-
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -34,6 +23,14 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * One test for each row of the table of errors, but for logins and privileges ({@link
@@ -331,7 +328,7 @@ class JdbcErrorsIT {
                 SQLFeatureNotSupportedException.class,
                 "0AX00",
                 KEPT,
-                statement -> statement.executeQuery("SELECT nextval('s') + 1").close());
+                statement -> statement.executeQuery("SELECT nextval('s') WHERE true").close());
         check(
                 SQLFeatureNotSupportedException.class,
                 "0AX00",

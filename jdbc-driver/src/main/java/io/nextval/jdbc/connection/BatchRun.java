@@ -10,14 +10,12 @@ import io.nextval.jdbc.rows.ListedRows;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Warnings;
 import io.nextval.wire.Result;
-
-import org.jspecify.annotations.Nullable;
-
 import java.lang.invoke.VarHandle;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a statement's batch, step by step. For the statement's thread; only {@link
@@ -149,7 +147,13 @@ final class BatchRun {
         try {
             statement.programs().announce(connection.session(), programs.get(0));
             List<Result> results =
-                    connection.client().numbersOfKeys(programs, parameters, statement.deadline);
+                    connection
+                            .client()
+                            .numbersOfKeys(
+                                    programs,
+                                    parameters,
+                                    connection.session().zone(),
+                                    statement.deadline);
             for (int i = 0; i < results.size(); i++) {
                 keyRows.add(programs.get(i), new ListedRows(results.get(i).rows()));
 

@@ -1,16 +1,16 @@
 package io.nextval.jdbc.connection;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
+import java.sql.Array;
 import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The getters by label, which are those of the label's column. */
 abstract class LabelledResultSet extends UnsupportedResultSet {
@@ -130,5 +130,10 @@ abstract class LabelledResultSet extends UnsupportedResultSet {
     @Override
     public @Nullable InputStream getAsciiStream(String label) throws SQLException {
         return getAsciiStream(findColumn(label));
+    }
+
+    @Override
+    public @Nullable Array getArray(String label) throws SQLException {
+        return getArray(findColumn(label));
     }
 }

@@ -100,7 +100,9 @@ public final class NextvalPreparedStatement extends ParameterSetters {
         }
         PreparedProgram known = program();
         for (int parameter : known.program().nameParameters()) {
-            if (values[parameter - 1] == null) {
+            if (parameter > values.length
+                    ? Arrays.asList(values).contains(null)
+                    : values[parameter - 1] == null) {
                 return null;
             }
         }

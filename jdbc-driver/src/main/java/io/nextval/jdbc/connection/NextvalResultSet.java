@@ -11,9 +11,6 @@ import io.nextval.jdbc.values.Wrappers;
 import io.nextval.wire.ValueText;
 import io.nextval.wire.WireLimits;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -21,6 +18,7 @@ import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import java.sql.Array;
 import java.sql.Date;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -37,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Rows, read forward; all values are there already or are computed when asked for. */
 public final class NextvalResultSet extends LabelledResultSet {
@@ -213,6 +212,11 @@ public final class NextvalResultSet extends LabelledResultSet {
             case INTERVAL -> value.toString();
             default -> value;
         };
+    }
+
+    @Override
+    public @Nullable Array getArray(int column) throws SQLException {
+        return getObject(column, Array.class);
     }
 
     /** The day that it is at that time in the session's zone. */
@@ -442,7 +446,7 @@ public final class NextvalResultSet extends LabelledResultSet {
 
     private @Nullable Object typedValue(int column) throws SQLException {
         Object value = checkedValue(column);
-        return value == null ? null : ColumnType.of(columns.get(column - 1).typeName()).read(value);
+        return value == null ? null : ColumnType.read(columns.get(column - 1).typeName(), value);
     }
 
     private ZoneId zone(@Nullable Calendar calendar) {

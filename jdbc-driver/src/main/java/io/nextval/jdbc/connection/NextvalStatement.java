@@ -3,7 +3,6 @@ package io.nextval.jdbc.connection;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -48,7 +47,7 @@ public final class NextvalStatement extends StatementBase {
                 }
                 program = compile(sql, List.of());
             }
-            return run(program, NO_PARAMETERS, wanted);
+            return run(named(program, NO_PARAMETERS), NO_PARAMETERS, wanted);
         } finally {
             end();
         }

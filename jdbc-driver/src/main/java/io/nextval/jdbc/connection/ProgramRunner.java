@@ -17,13 +17,11 @@ import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.SessionAction;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs programs for a statement, which gets their results. */
 final class ProgramRunner {
@@ -123,7 +121,8 @@ final class ProgramRunner {
         Result answer =
                 database == null
                         ? ask(program, parameters)
-                        : database.execute(program, Arrays.asList(parameters), deadline);
+                        : database.execute(
+                                program, Arrays.asList(parameters), session.zone(), deadline);
         for (SequenceRef dropped : program.program().sequences()) {
             session.numbers().forget(dropped);
         }

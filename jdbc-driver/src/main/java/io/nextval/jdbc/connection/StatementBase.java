@@ -4,6 +4,7 @@ import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
+import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.Rows;
 import io.nextval.jdbc.rows.Session;
@@ -14,11 +15,9 @@ import io.nextval.jdbc.values.Wrappers;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
+import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +25,7 @@ import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** What statements and prepared statements share: running programs, and what these give. */
 abstract class StatementBase extends StatementSettings {
@@ -129,16 +129,26 @@ abstract class StatementBase extends StatementSettings {
         return names.isEmpty() ? program : compile(program.sql(), names);
     }
 
-    static List<NameArgument> names(PreparedProgram program, @Nullable Object[] parameters)
+    final List<NameArgument> names(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException {
         if (program.program().nameParameters().isEmpty()) {
             return List.of();
         }
+        checkGiven(program, parameters);
         List<NameArgument> names = new ArrayList<>();
         for (int parameter : program.program().nameParameters()) {
-            Object value = parameters[parameter - 1];
+            ColumnSource computed = program.program().computedName(parameter);
+            Object value =
+                    computed == null
+                            ? parameters[parameter - 1]
+                            : new Evaluation(
+                                            connection.client(),
+                                            connection.session(),
+                                            program,
+                                            parameters)
+                                    .name(computed);
             if (value == null) {
-                throw Errors.noName(parameter);
+                throw computed == null ? Errors.noName(parameter) : Errors.nullName();
             }
             names.add(new NameArgument(parameter, value.toString()));
         }

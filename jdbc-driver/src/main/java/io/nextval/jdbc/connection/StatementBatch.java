@@ -7,11 +7,11 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
 import io.nextval.client.SequenceHandle;
+import io.nextval.jdbc.rows.ComputedRows;
 import io.nextval.jdbc.rows.Evaluation;
 import io.nextval.jdbc.rows.GrantedRows;
 import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.Progress;
-import io.nextval.jdbc.rows.Rows;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
@@ -20,9 +20,6 @@ import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -32,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statements that are to be executed together, in order. Statements in a row that only draw
@@ -190,7 +188,7 @@ final class StatementBatch {
         if (program.isDrawnByServer()) {
             return true;
         }
-        for (ProgramColumn column : program.program().columns()) {
+        for (ProgramColumn column : program.steps()) {
             if (column.source() instanceof ColumnSource.NextOf) {
                 return true;
             }
@@ -225,10 +223,12 @@ final class StatementBatch {
             parts.add(new Part(evaluation, statements, rows, firsts));
         }
         draw(wanted, deadline);
-        for (Part part : parts) {
-            keys.add(part.evaluation.program(), rows(part, wanted));
-        }
         remember(session, parts, wanted);
+        for (Part part : parts) {
+            keys.add(
+                    part.evaluation.program(),
+                    ComputedRows.of(part.evaluation, rows(part, wanted), deadline));
+        }
     }
 
     /**
@@ -273,7 +273,8 @@ final class StatementBatch {
         return firsts;
     }
 
-    private static Rows rows(Part part, Map<SequenceRef, Wanted> wanted) throws SQLException {
+    private static GrantedRows rows(Part part, Map<SequenceRef, Wanted> wanted)
+            throws SQLException {
         @Nullable Granted[] grants = new Granted[part.firsts.length];
         for (int i = 0; i < grants.length; i++) {
             grants[i] = requireNonNull(wanted.get(part.evaluation.ref(i))).granted;
@@ -309,7 +310,7 @@ final class StatementBatch {
         wanted.forEach((sequence, of) -> remember(session, sequence, of));
         for (int i = parts.size() - 1; i >= 0; i--) {
             Evaluation evaluation = parts.get(i).evaluation;
-            List<ProgramColumn> columns = evaluation.program().program().columns();
+            List<ProgramColumn> columns = evaluation.program().steps();
             for (int c = columns.size() - 1; c >= 0 && parts.get(i).rows > 0; c--) {
                 if (columns.get(c).source() instanceof ColumnSource.NextOf next) {
                     SequenceRef last = evaluation.ref(next.sequence());

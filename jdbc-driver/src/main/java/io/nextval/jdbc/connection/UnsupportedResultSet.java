@@ -1,10 +1,8 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.jdbc.values.Errors;
-
 import java.io.InputStream;
 import java.net.URL;
-import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.NClob;
@@ -33,16 +31,6 @@ abstract class UnsupportedResultSet extends UnsupportedUpdates {
     @Override
     public boolean first() throws SQLException {
         throw Errors.unsupported("ResultSet.first");
-    }
-
-    @Override
-    public Array getArray(String label) throws SQLException {
-        throw Errors.unsupported("ResultSet.getArray");
-    }
-
-    @Override
-    public Array getArray(int column) throws SQLException {
-        throw Errors.unsupported("ResultSet.getArray");
     }
 
     @Override

@@ -6,6 +6,9 @@ import io.nextval.client.DatabaseUse;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
 import io.nextval.client.SequenceHandle;
+import io.nextval.jdbc.functions.Calculator;
+import io.nextval.jdbc.functions.time.SessionClock;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.jdbc.values.Casts;
 import io.nextval.jdbc.values.Conversions;
 import io.nextval.jdbc.values.Errors;
@@ -18,16 +21,16 @@ import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ResultColumn;
 import io.nextval.wire.program.RowSource;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a ROWS program with its parameters, in its session. Used by the thread that
@@ -46,6 +49,8 @@ public final class Evaluation {
     private final Progress progress = new Progress();
     private final List<Notice> notices = new ArrayList<>();
     private @Nullable Object now;
+    private @Nullable Calculator calculator;
+    private @Nullable Projection projection;
 
     public Evaluation(
             Client client,
@@ -103,34 +108,99 @@ public final class Evaluation {
     /**
      * The next rows, one after the other.
      *
+     * @param first the number of the first of them, from 0
      * @param grants for each sequence the values that these rows draw, null to ask for each
      */
-    List<List<@Nullable Object>> rows(long count, @Nullable Granted[] grants, Deadline deadline)
+    List<List<@Nullable Object>> rows(
+            long first, long count, @Nullable Granted[] grants, Deadline deadline)
             throws SQLException, ClientException {
-        List<ProgramColumn> columns = program.program().columns();
         List<List<@Nullable Object>> rows = new ArrayList<>();
         for (long i = 0; i < count; i++) {
             if (i > 0 && deadline.isOver()) {
-                String reached = "stopped after " + i + " of " + count + " rows";
-                throw progress.explain(
-                        new ClientException(ClientException.NO_ANSWER, Retry.UNKNOWN, reached));
+                throw progress.explain(stopped(i, count));
             }
-            List<@Nullable Object> row = new ArrayList<>(columns.size());
-            for (int c = 0; c < columns.size(); c++) {
-                ProgramColumn column = columns.get(c);
-                Granted granted =
-                        column.source() instanceof ColumnSource.NextOf next
-                                ? grants[next.sequence()]
-                                : null;
-                Object value =
-                        granted == null
-                                ? value(column.source(), deadline)
-                                : dealt(granted, i, c, column.source());
-                row.add(cast(column, value));
+            try {
+                rows.add(Collections.unmodifiableList(row(first + i, i, grants, deadline)));
+            } catch (ValueException e) {
+                throw progress.explain(Errors.failure(e));
             }
-            rows.add(Collections.unmodifiableList(row));
         }
         return rows;
+    }
+
+    static ClientException stopped(long done, long count) {
+        String reached = "stopped after " + done + " of " + count + " rows";
+        return new ClientException(ClientException.NO_ANSWER, Retry.UNKNOWN, reached);
+    }
+
+    private List<@Nullable Object> row(
+            long number, long inGrants, @Nullable Granted[] grants, Deadline deadline)
+            throws SQLException, ClientException {
+        List<ProgramColumn> steps = program.steps();
+        List<@Nullable Object> row = new ArrayList<>(steps.size());
+        for (int i = 0; i < steps.size(); i++) {
+            ColumnSource source = steps.get(i).source();
+            Granted granted =
+                    source instanceof ColumnSource.NextOf next ? grants[next.sequence()] : null;
+            Object value;
+            if (granted != null) {
+                value = dealt(granted, inGrants, i, source);
+            } else if (source instanceof ColumnSource.SetTo set) {
+                value =
+                        set(
+                                set.sequence(),
+                                argument(set.value(), row, number),
+                                argument(set.called(), row, number),
+                                deadline);
+            } else {
+                value = value(source, deadline);
+            }
+            row.add(cast(steps.get(i), value));
+        }
+        return program.isComputed() ? projection().row(row, number) : row;
+    }
+
+    /** An argument of setval, which may use the steps of the row before it. */
+    private @Nullable Object argument(ColumnSource source, List<@Nullable Object> row, long number)
+            throws SQLException {
+        if (!program.isComputed()) {
+            return constant(source);
+        }
+        Projection columns = projection();
+        calculator().beginRow();
+        return calculator().value(source, leaf -> known(columns.inRow(leaf, row, number)));
+    }
+
+    /** The sequence name that an expression without sequence functions gives; null for NULL. */
+    public @Nullable String name(ColumnSource expression) throws SQLException {
+        try {
+            return (String) calculator().value(expression, this::known);
+        } catch (ValueException e) {
+            throw Errors.of(e);
+        }
+    }
+
+    /** Replaces a parameter or a session value with a constant. */
+    ColumnSource known(ColumnSource leaf) throws SQLException {
+        return isConstant(leaf) ? new ColumnSource.Constant(constant(leaf)) : leaf;
+    }
+
+    Calculator calculator() throws SQLException {
+        if (calculator == null) {
+            calculator =
+                    new Calculator(
+                            new SessionClock(
+                                    session.zone(), (Instant) Objects.requireNonNull(now())));
+        }
+        return calculator;
+    }
+
+    Projection projection() throws SQLException {
+        if (projection == null) {
+            Long from = bound(program.program().rows().from());
+            projection = new Projection(this, from == null ? 0 : from);
+        }
+        return projection;
     }
 
     private long dealt(Granted granted, long row, int column, ColumnSource source) {
@@ -192,9 +262,7 @@ public final class Evaluation {
         if (source instanceof ColumnSource.CurrentOf current) {
             return current(ref(current.sequence()), deadline);
         }
-        if (source instanceof ColumnSource.SetTo set) {
-            return set(set, deadline);
-        }
+
         if (source instanceof ColumnSource.Last) {
             Long last = numbers().last();
             if (last == null) {
@@ -214,8 +282,12 @@ public final class Evaluation {
         checkSequences(deadline);
     }
 
-    /** Refuses values that cannot be cast; no server is asked. */
+    /** Refuses values that cannot be cast or computed; no server is asked. */
     public void checkValues() throws SQLException {
+        if (program.isComputed()) {
+            checkExpressions();
+            return;
+        }
         for (ProgramColumn column : program.program().columns()) {
             ColumnSource source = column.source();
             if (source instanceof ColumnSource.SetTo set) {
@@ -224,6 +296,20 @@ public final class Evaluation {
             } else if (isConstant(source)) {
                 Object unused = cast(column, constant(source));
             }
+        }
+    }
+
+    private void checkExpressions() throws SQLException {
+        try {
+            projection().checkRows(rowCount());
+            for (ProgramColumn step : program.steps()) {
+                if (step.source() instanceof ColumnSource.SetTo set) {
+                    ColumnSource unused = calculator().fold(set.value(), this::known);
+                    unused = calculator().fold(set.called(), this::known);
+                }
+            }
+        } catch (ValueException e) {
+            throw Errors.of(e);
         }
     }
 
@@ -244,7 +330,7 @@ public final class Evaluation {
     /** That a CURRVAL has no value yet is said only after all sequences were found. */
     private void askForAll(Deadline deadline) throws ClientException {
         try {
-            client.execute(program, Arrays.asList(parameters), deadline);
+            client.execute(program, Arrays.asList(parameters), session.zone(), deadline);
         } catch (ClientException e) {
             if (!e.sqlState().equals(Errors.NOT_YET)) {
                 throw e;
@@ -280,7 +366,7 @@ public final class Evaluation {
             return current;
         }
         try {
-            client.execute(program, Arrays.asList(parameters), deadline);
+            client.execute(program, Arrays.asList(parameters), session.zone(), deadline);
         } catch (ClientException e) {
             if (!e.sqlState().equals(Errors.NOT_YET)) {
                 throw progress.explain(e);
@@ -293,28 +379,29 @@ public final class Evaluation {
         throw Errors.noCurrentValue(sequence.name());
     }
 
-    private @Nullable Object set(ColumnSource.SetTo set, Deadline deadline)
+    private @Nullable Object set(
+            int index, @Nullable Object given, @Nullable Object flag, Deadline deadline)
             throws SQLException, ClientException {
-        Object value = Casts.to(constant(set.value()), "int8", NO_ZONE);
-        Object called = Casts.to(constant(set.called()), "bool", NO_ZONE);
+        Object value = Casts.to(given, "int8", NO_ZONE);
+        Object called = Casts.to(flag, "bool", NO_ZONE);
         if (!(value instanceof Long number) || !(called instanceof Boolean isCalled)) {
             return null;
         }
-        SequenceHandle sequence = handle(set.sequence());
+        SequenceHandle sequence = handle(index);
         DatabaseUse database = session.database();
         try {
             if (database == null) {
                 notices.addAll(client.setValue(sequence, number, isCalled, deadline));
             } else {
-                SequenceRef ref = ref(set.sequence());
+                SequenceRef ref = ref(index);
                 notices.addAll(database.setValue(sequence, ref, number, isCalled, deadline));
             }
         } catch (ClientException e) {
             throw progress.explain(e);
         }
-        progress.set(ref(set.sequence()));
+        progress.set(ref(index));
         if (isCalled) {
-            numbers().set(ref(set.sequence()), number);
+            numbers().set(ref(index), number);
         }
         return number;
     }

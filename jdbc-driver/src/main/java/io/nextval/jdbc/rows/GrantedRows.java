@@ -12,11 +12,10 @@ import io.nextval.wire.SequenceRef;
 import io.nextval.wire.Wrap;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rows computed from one grant for each sequence, however many they are. A sequence that is drawn
@@ -50,7 +49,7 @@ public final class GrantedRows implements Rows {
         this.grants = grants;
         this.firsts = firsts;
         this.count = count;
-        List<ProgramColumn> columns = program.program().columns();
+        List<ProgramColumn> columns = program.steps();
         this.sequences = new int[columns.size()];
         this.constants = new Object[columns.size()];
         for (int i = 0; i < sequences.length && count > 0; i++) {
@@ -68,10 +67,10 @@ public final class GrantedRows implements Rows {
     }
 
     /** Asks for the values of all rows, but at most {@code maxRows} if that is not 0. */
-    public static GrantedRows draw(Evaluation evaluation, long maxRows, Deadline deadline)
+    public static Rows draw(Evaluation evaluation, long maxRows, Deadline deadline)
             throws SQLException, ClientException {
         PreparedProgram program = evaluation.program();
-        long rows = evaluation.rowCount(maxRows);
+        long rows = evaluation.rowCount(program.aggregates() ? 0 : maxRows);
         if (rows > 0) {
             evaluation.check(deadline);
         }
@@ -87,7 +86,9 @@ public final class GrantedRows implements Rows {
         if (rows > 0) {
             rememberLast(evaluation, grants);
         }
-        return new GrantedRows(evaluation, grants, new long[grants.length], rows, true);
+        GrantedRows steps =
+                new GrantedRows(evaluation, grants, new long[grants.length], rows, true);
+        return ComputedRows.of(evaluation, steps, deadline);
     }
 
     @Override
@@ -98,7 +99,7 @@ public final class GrantedRows implements Rows {
     @Override
     public boolean isNumber(int column) {
         return sequences[column] != CONSTANT
-                && Casts.keepsNumbers(program.columns().get(column).typeName());
+                && Casts.keepsNumbers(program.steps().get(column).typeName());
     }
 
     @Override
@@ -113,8 +114,17 @@ public final class GrantedRows implements Rows {
         if (sequences[column] == CONSTANT) {
             return constants[column];
         }
-        String typeName = program.columns().get(column).typeName();
+        String typeName = program.steps().get(column).typeName();
         return Casts.to(number(row, column), typeName, Evaluation.NO_ZONE);
+    }
+
+    /** All values of a row of a computed program, whose steps only draw. */
+    List<@Nullable Object> numbers(long row) {
+        List<@Nullable Object> numbers = new ArrayList<>(sequences.length);
+        for (int step = 0; step < sequences.length; step++) {
+            numbers.add(number(row, step));
+        }
+        return numbers;
     }
 
     private Granted grant(int sequence) {
@@ -123,7 +133,7 @@ public final class GrantedRows implements Rows {
 
     /** The sequence that a row draws from last is the one that lastval means. */
     private static void rememberLast(Evaluation evaluation, @Nullable Granted[] grants) {
-        List<ProgramColumn> columns = evaluation.program().program().columns();
+        List<ProgramColumn> columns = evaluation.program().steps();
         for (int i = columns.size() - 1; i >= 0; i--) {
             if (columns.get(i).source() instanceof ColumnSource.NextOf next) {
                 Granted granted = requireNonNull(grants[next.sequence()]);

@@ -5,12 +5,10 @@ import io.nextval.jdbc.values.Casts;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of the statements of a batch, one after the other. If their columns differ, there is one
@@ -21,7 +19,10 @@ public final class KeyRows implements Rows {
     private static final List<ResultColumn> NUMBERS = List.of(new ResultColumn("nextval", "int8"));
     private static final List<ResultColumn> TEXTS = List.of(new ResultColumn("nextval", "text"));
 
-    private record Part(PreparedProgram program, Rows rows, List<Integer> drawn) {
+    /**
+     * @param numbers the rows that have the {@code drawn} columns
+     */
+    private record Part(PreparedProgram program, Rows rows, Rows numbers, List<Integer> drawn) {
         long width() {
             return drawn.size();
         }
@@ -40,20 +41,30 @@ public final class KeyRows implements Rows {
         if (!parts.isEmpty() && !parts.get(0).program.columns().equals(program.columns())) {
             same = false;
         }
-        if (program.isDrawnByServer() && program.columns().get(0).typeName().equals("text")) {
+        boolean formatted =
+                (program.isDrawnByServer() || program.isComputed())
+                        && program.columns().size() == 1
+                        && program.columns().get(0).typeName().equals("text");
+        if (formatted) {
             mixed = TEXTS;
         }
         List<Integer> drawn = new ArrayList<>();
-        List<ProgramColumn> columns = program.program().columns();
+        Rows numbers =
+                !formatted && rows instanceof ComputedRows computed ? computed.inputs() : rows;
+        List<ProgramColumn> columns =
+                !formatted && numbers instanceof GrantedRows
+                        ? program.steps()
+                        : program.program().columns();
         for (int i = 0; i < columns.size(); i++) {
-            if (program.isDrawnByServer()
+            if (formatted
+                    || program.isDrawnByServer()
                     || columns.get(i).source() instanceof ColumnSource.NextOf) {
                 drawn.add(i);
             }
         }
-        parts.add(new Part(program, rows, List.copyOf(drawn)));
+        parts.add(new Part(program, rows, numbers, List.copyOf(drawn)));
         rowCount += rows.count();
-        numberCount += rows.count() * drawn.size();
+        numberCount += numbers.count() * drawn.size();
     }
 
     public List<ResultColumn> columns() {
@@ -91,11 +102,11 @@ public final class KeyRows implements Rows {
             return part.rows.object(inPart, column);
         }
         int drawn = part.drawn.get((int) (inPart % part.width()));
-        Object number = part.rows.object(inPart / part.width(), drawn);
+        Object number = part.numbers.object(inPart / part.width(), drawn);
         return Casts.to(number, mixed.get(0).typeName(), Evaluation.NO_ZONE);
     }
 
     private long rows(Part part) {
-        return same ? part.rows.count() : part.rows.count() * part.width();
+        return same ? part.rows.count() : part.numbers.count() * part.width();
     }
 }

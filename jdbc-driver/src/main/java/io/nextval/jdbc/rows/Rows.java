@@ -1,12 +1,11 @@
 package io.nextval.jdbc.rows;
 
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of a result, numbered from 0 and read in order. */
 public sealed interface Rows
-        permits OneValue, GrantedRows, ListedRows, PagedRows, SteppedRows, KeyRows {
+        permits OneValue, GrantedRows, ComputedRows, ListedRows, PagedRows, SteppedRows, KeyRows {
     long count();
 
     /** Whether {@link #number} serves the column. */

@@ -7,11 +7,9 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rows of which a column depends on what was drawn or set before. They come about in pieces as they
@@ -27,6 +25,9 @@ public final class SteppedRows implements Rows {
     private static final int PIECE_ROWS = 1_000;
 
     private static final int PIECE_ROWS_MAX = 100_000;
+
+    /** Computed rows may be long, so a piece has fewer of them. */
+    private static final int COMPUTED_PIECE_ROWS_MAX = 100;
 
     private final Evaluation evaluation;
     private final long count;
@@ -52,6 +53,9 @@ public final class SteppedRows implements Rows {
     /** Makes the next rows, which are {@code fetchSize} if that is not 0. */
     public void load(int fetchSize, Deadline deadline) throws SQLException, ClientException {
         int wanted = fetchSize == 0 ? PIECE_ROWS : Math.min(fetchSize, PIECE_ROWS_MAX);
+        if (evaluation.program().isComputed()) {
+            wanted = Math.min(wanted, COMPUTED_PIECE_ROWS_MAX);
+        }
         long rows = Math.min(wanted, count - end);
         if (rows == 0) {
             return;
@@ -62,12 +66,13 @@ public final class SteppedRows implements Rows {
         List<List<@Nullable Object>> next = List.of();
         if (end == 0) {
             evaluation.check(deadline);
-            next = evaluation.rows(1, grants, deadline);
+            next = evaluation.rows(0, 1, grants, deadline);
         }
         long left = rows - next.size();
         if (left > 0) {
             draw(left, grants, deadline);
-            List<List<@Nullable Object>> others = evaluation.rows(left, grants, deadline);
+            List<List<@Nullable Object>> others =
+                    evaluation.rows(end + next.size(), left, grants, deadline);
             others.addAll(0, next);
             next = others;
         }
@@ -88,7 +93,7 @@ public final class SteppedRows implements Rows {
     }
 
     private static boolean isSet(PreparedProgram program, int sequence) {
-        for (ProgramColumn column : program.program().columns()) {
+        for (ProgramColumn column : program.steps()) {
             if (column.source() instanceof ColumnSource.SetTo set && set.sequence() == sequence) {
                 return true;
             }

@@ -1,8 +1,8 @@
 package io.nextval.jdbc.values;
 
 import io.nextval.wire.IntervalValue;
-
 import java.math.BigDecimal;
+import java.sql.Array;
 import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Timestamp;
@@ -24,6 +24,7 @@ public enum ColumnType {
     DATE(Types.DATE, Date.class, 10, 10, false),
     TIMESTAMP(Types.TIMESTAMP, Timestamp.class, 26, 26, false),
     INTERVAL(Types.OTHER, String.class, 67, 67, false),
+    ARRAY(Types.ARRAY, Array.class, 0, Integer.MAX_VALUE, false),
     BOOL(Types.BIT, Boolean.class, 1, 1, false),
     TEXT(Types.VARCHAR, String.class, 0, Integer.MAX_VALUE, false);
 
@@ -54,8 +55,19 @@ public enum ColumnType {
             case "timestamp" -> TIMESTAMP;
             case "interval" -> INTERVAL;
             case "bool" -> BOOL;
+            case "_int2", "_int4", "_int8", "_numeric", "_text" -> ARRAY;
             default -> TEXT;
         };
+    }
+
+    /**
+     * As {@link #read(Object)}, and also for an array, whose type is its element's after {@code _}.
+     */
+    public static Object read(String typeName, Object sent) throws SQLException {
+        ColumnType type = of(typeName);
+        return type == ARRAY
+                ? new SqlArray(typeName.substring(1), sent.toString())
+                : type.read(sent);
     }
 
     /** A date, timestamp or interval travels as its text: returns the value that it stands for. */

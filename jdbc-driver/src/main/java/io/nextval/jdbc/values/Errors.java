@@ -124,6 +124,10 @@ public final class Errors {
                 "parameter " + parameter + " is null, but it names a sequence", "22004");
     }
 
+    public static SQLException nullName() {
+        return new SQLDataException("the expression that names a sequence is null", "22004");
+    }
+
     static SQLException badText(String text, String type) {
         return new SQLDataException(
                 "invalid input syntax for type " + type + ": \"" + text + '"', "22P02");

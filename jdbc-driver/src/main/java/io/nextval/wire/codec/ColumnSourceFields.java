@@ -1,6 +1,7 @@
 package io.nextval.wire.codec;
 
 import io.nextval.wire.WireException;
+import io.nextval.wire.WireLimits;
 import io.nextval.wire.program.ColumnSource;
 
 /** Column sources and their tags; what they refer to is checked against the program's lists. */
@@ -13,9 +14,14 @@ final class ColumnSourceFields {
     private static final int SET_TO = 5;
     private static final int SESSION = 6;
     private static final int OPAQUE = 7;
+    private static final int INPUT = 8;
+    private static final int SERIES_VALUE = 9;
+    private static final int CALL = 10;
+    private static final int AGGREGATE = 11;
 
     private final int sequences;
     private final int parameters;
+    private int inputsUsed;
 
     ColumnSourceFields(int sequences, int parameters) {
         this.sequences = sequences;
@@ -34,15 +40,12 @@ final class ColumnSourceFields {
         } else if (source instanceof ColumnSource.SetTo set) {
             out.u8(SET_TO);
             out.unsigned(set.sequence());
-            writePlain(set.value(), out);
-            writePlain(set.called(), out);
-        } else if (source instanceof ColumnSource.Session session) {
-            out.u8(SESSION);
-            out.string(session.name());
+            writeExpression(set.value(), out);
+            writeExpression(set.called(), out);
         } else if (source instanceof ColumnSource.Opaque) {
             out.u8(OPAQUE);
         } else {
-            writePlain(source, out);
+            writeExpression(source, out);
         }
     }
 
@@ -53,11 +56,18 @@ final class ColumnSourceFields {
             case CURRENT_OF -> new ColumnSource.CurrentOf(sequence(in));
             case LAST -> new ColumnSource.Last();
             case SET_TO ->
-                    new ColumnSource.SetTo(sequence(in), plain(in.u8(), in), plain(in.u8(), in));
-            case SESSION -> new ColumnSource.Session(in.string());
+                    new ColumnSource.SetTo(
+                            sequence(in), expression(in.u8(), in, 0), expression(in.u8(), in, 0));
             case OPAQUE -> new ColumnSource.Opaque();
-            default -> plain(tag, in);
+            default -> expression(tag, in, 0);
         };
+    }
+
+    /** Returns how many inputs the sources that were read since the last call need. */
+    int takeInputsUsed() {
+        int used = inputsUsed;
+        inputsUsed = 0;
+        return used;
     }
 
     /** The 1-based index of one of so many parameters. */
@@ -68,25 +78,60 @@ final class ColumnSourceFields {
         return index;
     }
 
-    /** What has no sequence in it, so sources nest no deeper than two. */
-    private static void writePlain(ColumnSource source, WireWriter out) {
+    /** Writes a source that calls no sequence function. */
+    private static void writeExpression(ColumnSource source, WireWriter out) {
         if (source instanceof ColumnSource.Constant constant) {
             out.u8(CONSTANT);
             out.value(constant.value());
         } else if (source instanceof ColumnSource.Argument argument) {
             out.u8(ARGUMENT);
             out.unsigned(argument.parameter());
+        } else if (source instanceof ColumnSource.Session session) {
+            out.u8(SESSION);
+            out.string(session.name());
+        } else if (source instanceof ColumnSource.Input input) {
+            out.u8(INPUT);
+            out.unsigned(input.index());
+        } else if (source instanceof ColumnSource.SeriesValue) {
+            out.u8(SERIES_VALUE);
+        } else if (source instanceof ColumnSource.Call call) {
+            out.u8(CALL);
+            out.string(call.function());
+            out.string(call.typeName());
+            out.list(call.arguments(), (w, argument) -> writeExpression(argument, w));
+        } else if (source instanceof ColumnSource.Aggregate aggregate) {
+            out.u8(AGGREGATE);
+            out.string(aggregate.function());
+            writeExpression(aggregate.argument(), out);
         } else {
-            throw new WireException(source + " is neither a constant nor an argument");
+            throw new WireException(source + " cannot be part of an expression");
         }
     }
 
-    private ColumnSource plain(int tag, WireReader in) {
+    private ColumnSource expression(int tag, WireReader in, int depth) {
+        if (depth > WireLimits.CALL_DEPTH_MAX) {
+            throw new WireException("calls are nested deeper than " + WireLimits.CALL_DEPTH_MAX);
+        }
         return switch (tag) {
             case CONSTANT -> new ColumnSource.Constant(in.value());
             case ARGUMENT -> new ColumnSource.Argument(parameter(in.unsignedInt(), parameters));
+            case SESSION -> new ColumnSource.Session(in.string());
+            case INPUT -> input(in.unsignedInt());
+            case SERIES_VALUE -> new ColumnSource.SeriesValue();
+            case CALL ->
+                    new ColumnSource.Call(
+                            in.string(),
+                            in.string(),
+                            in.list(r -> expression(r.u8(), r, depth + 1)));
+            case AGGREGATE ->
+                    new ColumnSource.Aggregate(in.string(), expression(in.u8(), in, depth + 1));
             default -> throw new WireException("unknown column source " + tag);
         };
+    }
+
+    private ColumnSource input(int index) {
+        inputsUsed = Math.max(inputsUsed, Math.min(index, WireLimits.LIST_ITEMS_MAX) + 1);
+        return new ColumnSource.Input(index);
     }
 
     private int sequence(WireReader in) {

@@ -9,7 +9,6 @@ import io.nextval.wire.program.Bound;
 import io.nextval.wire.program.PlanColumn;
 import io.nextval.wire.program.PlanKind;
 import io.nextval.wire.program.RowSource;
-
 import java.util.List;
 
 /** The fields of a {@link Plan}, which may refer to each other and are checked for that. */
@@ -85,12 +84,12 @@ final class PlanFields {
         return new Notice(in.string(), in.string());
     }
 
-    private static void bound(Bound bound, WireWriter out) {
+    static void bound(Bound bound, WireWriter out) {
         out.bool(bound.parameter());
         out.signed(bound.value());
     }
 
-    private static Bound bound(WireReader in, int parameterCount) {
+    static Bound bound(WireReader in, int parameterCount) {
         Bound bound = new Bound(in.bool(), in.signed());
         if (bound.parameter() && (bound.value() < 1 || bound.value() > parameterCount)) {
             throw new WireException(

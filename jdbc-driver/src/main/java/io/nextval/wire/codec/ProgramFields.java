@@ -4,17 +4,23 @@ import io.nextval.wire.Program;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.WireException;
 import io.nextval.wire.WireLimits;
+import io.nextval.wire.program.Bound;
+import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
+import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionAction;
 import io.nextval.wire.program.SessionActionKind;
-
+import java.util.ArrayList;
 import java.util.List;
 
 /** The fields of a {@link Program}, which may refer to each other and are checked for that. */
 final class ProgramFields {
     private static final ProgramKind[] KINDS = ProgramKind.values();
     private static final SessionActionKind[] ACTIONS = SessionActionKind.values();
+
+    private static final int SERIES = 1;
+    private static final int INPUTS = 2;
 
     private ProgramFields() {}
 
@@ -32,7 +38,7 @@ final class ProgramFields {
                     w.string(column.typeName());
                     ColumnSourceFields.write(column.source(), w);
                 });
-        PlanFields.rows(program.rows(), out);
+        rows(program.rows(), out);
         out.list(
                 program.actions(),
                 (w, action) -> {
@@ -57,12 +63,15 @@ final class ProgramFields {
         }
         List<String> parameterTypes = in.list(WireReader::string);
         int parameters = parameterTypes.size();
-        List<Integer> names =
-                in.list(r -> ColumnSourceFields.parameter(r.unsignedInt(), parameters));
+        List<Integer> names = in.list(WireReader::unsignedInt);
         List<SequenceRef> sequences = in.list(PlanFields::sequence);
         ColumnSourceFields sources = new ColumnSourceFields(sequences.size(), parameters);
         List<ProgramColumn> columns =
                 in.list(r -> new ProgramColumn(r.string(), r.string(), sources.read(r)));
+        RowSource rows = rows(in, parameters, sources);
+        for (int name : names) {
+            int unused = ColumnSourceFields.parameter(name, parameters + rows.inputs().size());
+        }
         return new Program(
                 kind,
                 tag,
@@ -71,7 +80,7 @@ final class ProgramFields {
                 names,
                 columns,
                 sequences,
-                PlanFields.rows(in, parameters),
+                rows,
                 in.list(
                         r ->
                                 new SessionAction(
@@ -79,5 +88,44 @@ final class ProgramFields {
                                         r.string(),
                                         r.bool() ? r.string() : null)),
                 in.list(PlanFields::notice));
+    }
+
+    /** Without inputs, the flags are the bool that versions 2 to 4 have in their place. */
+    private static void rows(RowSource rows, WireWriter out) {
+        out.u8((rows.series() ? SERIES : 0) | (rows.inputs().isEmpty() ? 0 : INPUTS));
+        PlanFields.bound(rows.from(), out);
+        PlanFields.bound(rows.to(), out);
+        if (!rows.inputs().isEmpty()) {
+            out.list(rows.inputs(), (w, input) -> ColumnSourceFields.write(input, w));
+        }
+    }
+
+    private static RowSource rows(WireReader in, int parameters, ColumnSourceFields sources) {
+        int flags = in.u8();
+        if (flags > (SERIES | INPUTS)) {
+            throw new WireException("unknown flags of rows: " + flags);
+        }
+        Bound from = PlanFields.bound(in, parameters);
+        Bound to = PlanFields.bound(in, parameters);
+        int usedByColumns = sources.takeInputsUsed();
+        List<ColumnSource> inputs = new ArrayList<>();
+        if ((flags & INPUTS) != 0) {
+            List<Boolean> unused =
+                    in.list(
+                            r -> {
+                                ColumnSource input = sources.read(r);
+                                checkInputs(sources.takeInputsUsed(), inputs.size());
+                                return inputs.add(input);
+                            });
+            checkInputs(1, inputs.size());
+        }
+        checkInputs(usedByColumns, inputs.size());
+        return new RowSource((flags & SERIES) != 0, from, to, inputs);
+    }
+
+    private static void checkInputs(int used, int available) {
+        if (used > available) {
+            throw new WireException("reference to input " + used + " of " + available);
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.wire.program;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +24,8 @@ public sealed interface ColumnSource {
     record Last() implements ColumnSource {}
 
     /**
-     * Sets the sequence: {@code setval}. Both sources are constants or arguments; if one is null,
-     * so is the column, and nothing is set.
+     * Sets the sequence: {@code setval}. Both sources are constants or arguments, or among {@link
+     * RowSource#inputs} any expression; if one is null, so is the column, and nothing is set.
      */
     record SetTo(int sequence, ColumnSource value, ColumnSource called) implements ColumnSource {}
 
@@ -37,4 +38,28 @@ public sealed interface ColumnSource {
 
     /** A column of a query, of which only label and type are known. */
     record Opaque() implements ColumnSource {}
+
+    /** The value of one of the row's {@link RowSource#inputs}. Since version 5. */
+    record Input(int index) implements ColumnSource {}
+
+    /** The row's number of {@code generate_series}. Since version 5. */
+    record SeriesValue() implements ColumnSource {}
+
+    /**
+     * An operator, function or cast. The arguments call no sequence function. Since version 5.
+     *
+     * @param typeName the type of the result
+     */
+    record Call(String function, String typeName, List<ColumnSource> arguments)
+            implements ColumnSource {
+        public Call {
+            arguments = List.copyOf(arguments);
+        }
+    }
+
+    /**
+     * {@code min}, {@code max}, {@code count} or {@code array_agg} over all rows. A program that
+     * has an aggregate returns one row. Since version 5.
+     */
+    record Aggregate(String function, ColumnSource argument) implements ColumnSource {}
 }

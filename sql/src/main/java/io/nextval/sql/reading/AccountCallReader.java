@@ -20,10 +20,10 @@ final class AccountCallReader {
     private final Names names;
     private final ExpressionReader expressions;
 
-    AccountCallReader(SourceText source, Names names) {
+    AccountCallReader(SourceText source, Names names, boolean computed) {
         this.source = source;
         this.names = names;
-        this.expressions = new ExpressionReader(source, names);
+        this.expressions = new ExpressionReader(source, names, computed);
     }
 
     /**
@@ -73,7 +73,7 @@ final class AccountCallReader {
         }
         List<Expression> numbers = new ArrayList<>();
         for (SqlNode operand : operands.subList(1, 1 + given)) {
-            Expression number = expressions.number(operand);
+            Expression number = expressions.integer(operand, "an argument of " + function.word());
             if (number == null
                     || (number instanceof Expression.Literal literal && literal.value() == null)) {
                 throw wrong(function, Positions.of(operand, source));
@@ -99,6 +99,8 @@ final class AccountCallReader {
                 || (reason instanceof Expression.Literal literal
                         && literal.value() instanceof String)) {
             return reason;
+        } else if (expressions.readsComputed() && !(reason instanceof Expression.Literal)) {
+            return expressions.constant(reason, "a reason", operand);
         }
         throw wrong(function, Positions.of(operand, source));
     }

@@ -118,6 +118,9 @@ final class ArgumentReader {
         boolean isDate = name == NamedArgument.Name.ON_DATE;
         Expression value =
                 isDate ? date(node) : new KeyReader(source, names, expressions).read(node);
+        if (value == null && isDate && node.getKind() != SqlKind.LITERAL) {
+            value = expressions.argument(node, name.word());
+        }
         if (value == null) {
             throw Errors.error(
                     SqlState.UNDEFINED_FUNCTION,

@@ -1,5 +1,7 @@
 package io.nextval.sql.reading;
 
+import java.util.Locale;
+import java.util.Set;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;
@@ -8,15 +10,14 @@ import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 
-import java.util.Locale;
-import java.util.Set;
-
 /** The types that a value may be cast to, by any of their names. */
 final class CastTypes {
     /** A bigint has at most 20 characters and 19 digits: longer limits do not change it. */
     private static final int BIGINT_CHARS = 20;
 
     private static final int BIGINT_DIGITS = 19;
+    private static final int NUMERIC_DIGITS_MAX = 1_000;
+    private static final Set<String> TIMES = Set.of("date", "timestamp", "interval");
     private static final Set<String> NAMES =
             Set.of("regclass", "text", "varchar", "name", "character varying");
 
@@ -55,6 +56,28 @@ final class CastTypes {
             case "timestamp_tz", "timestamptz" -> "timestamptz";
             default -> null;
         };
+    }
+
+    /** Returns our name of a type that only computed expressions are cast to, or null. */
+    static @Nullable String ofComputed(SqlNode type) {
+        if (!(type instanceof SqlDataTypeSpec spec)) {
+            return null;
+        }
+        String name = name(spec);
+        if (spec.getTypeNameSpec() instanceof SqlBasicTypeNameSpec basic
+                && basic.getPrecision() >= 0) {
+            int precision = basic.getPrecision();
+            if (precision == 0) {
+                return null;
+            } else if (name.equals("varchar")) {
+                return "varchar(" + precision + ")";
+            }
+            return name.equals("decimal")
+                            && Math.max(precision, basic.getScale()) <= NUMERIC_DIGITS_MAX
+                    ? "numeric(" + precision + "," + Math.max(basic.getScale(), 0) + ")"
+                    : null;
+        }
+        return TIMES.contains(name) ? name : null;
     }
 
     /** Returns whether a cast to the type leaves the name of a sequence as it is. */

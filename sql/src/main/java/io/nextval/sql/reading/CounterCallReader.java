@@ -1,6 +1,7 @@
 package io.nextval.sql.reading;
 
 import io.nextval.sql.Errors;
+import io.nextval.sql.ExpressionText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.CounterCall;
@@ -18,10 +19,10 @@ final class CounterCallReader {
     private final Names names;
     private final ExpressionReader expressions;
 
-    CounterCallReader(SourceText source, Names names) {
+    CounterCallReader(SourceText source, Names names, boolean computed) {
         this.source = source;
         this.names = names;
-        this.expressions = new ExpressionReader(source, names);
+        this.expressions = new ExpressionReader(source, names, computed);
     }
 
     /**
@@ -37,13 +38,14 @@ final class CounterCallReader {
             return null;
         }
         int position = Positions.of(found.call(), source);
-        if (!found.isSole()) {
+        Expression around = found.isSole() ? null : around(found);
+        if (!found.isSole() && around == null) {
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     function.word()
                             + (function.returnsCode() ? "" : " with named arguments")
-                            + " must be the only expression in the statement",
-                    "put the text around the number into the sequence's FORMAT; use a batch for many numbers",
+                            + " must be the only sequence function of a SELECT with one column and no FROM",
+                    "use a batch for many numbers",
                     position);
         }
         ArgumentReader arguments = new ArgumentReader(source, names, expressions);
@@ -72,11 +74,34 @@ final class CounterCallReader {
         }
         return new CounterCall(
                 function,
-                found.label(),
+                around == null || found.alias() != null
+                        ? found.label()
+                        : ExpressionText.label(around),
                 expressions.sequence(positional.get(0), rule(function), function.hint()),
                 values,
                 arguments.named(),
+                around,
                 source.parameterCount());
+    }
+
+    /** Reads the expression that contains the call; null if the query is more than that. */
+    private @Nullable Expression around(SoleCall found) throws SqlException {
+        SqlNode item = found.item();
+        if (item == null || !expressions.readsComputed()) {
+            return null;
+        }
+        Expression result = new Expression.Column(0, found.function());
+        expressions.replace(found.call(), result);
+        Expression around = expressions.read(item);
+        List<Expression> nodes = around.nodes();
+        boolean more =
+                nodes.stream()
+                        .anyMatch(
+                                node ->
+                                        node.isSequenceCall()
+                                                || (node instanceof Expression.Call call
+                                                        && call.isAggregate()));
+        return more || !nodes.contains(result) ? null : around;
     }
 
     private static boolean isCounterCall(String name, SqlCall call) {
@@ -87,7 +112,10 @@ final class CounterCallReader {
     private List<Expression> setvalValues(List<SqlNode> positional, int position)
             throws SqlException {
         int count = positional.size();
-        Expression value = count == 2 || count == 3 ? expressions.number(positional.get(1)) : null;
+        Expression value =
+                count == 2 || count == 3
+                        ? expressions.integer(positional.get(1), "the value of setval")
+                        : null;
         Expression called =
                 count == 3 ? expressions.read(positional.get(2)) : Expression.Literal.TRUE;
         boolean isFlag =

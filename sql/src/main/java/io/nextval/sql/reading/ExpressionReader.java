@@ -1,13 +1,17 @@
 package io.nextval.sql.reading;
 
 import io.nextval.sql.Errors;
+import io.nextval.sql.ExpressionText;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.text.SourceText;
-
+import java.math.BigDecimal;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
@@ -19,11 +23,10 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.NlsString;
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigDecimal;
-import java.util.List;
-import java.util.Set;
-
-/** Reads the expressions that are served: numbers of sequences, constants, parameters, casts. */
+/**
+ * Reads sequence functions, constants, parameters and casts. A reader of <em>computed</em>
+ * expressions also reads columns, dates and what {@link OperationReader} reads.
+ */
 final class ExpressionReader {
     private static final String SYSTEM_SCHEMA = "pg_catalog";
     private static final Set<String> NUMBERS = Set.of("int2", "int4", "int8", "numeric", "float8");
@@ -32,9 +35,19 @@ final class ExpressionReader {
     private final SourceText source;
     private final Names names;
     private final FunctionReader functions;
-    private boolean columns;
+    private final OperationReader operations;
+    private final boolean computed;
+    private final IdentityHashMap<SqlNode, Expression> replaced = new IdentityHashMap<>();
+    private @Nullable String table;
+    private List<Expression> columns = List.of();
 
     ExpressionReader(SourceText source, Names names) {
+        this(source, names, false);
+    }
+
+    ExpressionReader(SourceText source, Names names, boolean computed) {
+        this.computed = computed;
+        this.operations = new OperationReader(source, this);
         this.source = source;
         this.names = names;
         this.functions = new FunctionReader(source, names, this);
@@ -45,10 +58,17 @@ final class ExpressionReader {
      *     a bad name, 22003 a number beyond bigint
      */
     Expression read(SqlNode node) throws SqlException {
+        Expression replacement = replaced.get(node);
+        if (replacement != null) {
+            return replacement;
+        }
         int position = Positions.of(node, source);
         return switch (node.getKind()) {
             case LITERAL -> literal((SqlLiteral) node, position);
-            case MINUS_PREFIX, PLUS_PREFIX -> signed(node, false, position);
+            case MINUS_PREFIX, PLUS_PREFIX ->
+                    computed && !isSignedNumber(node)
+                            ? prefix((SqlCall) node)
+                            : signed(node, false, position);
             case DYNAMIC_PARAM -> new Expression.Parameter(((SqlDynamicParam) node).getIndex() + 1);
             case NEXT_VALUE -> new Expression.NextValue(sequence((SqlCall) node));
             case CURRENT_VALUE -> new Expression.CurrentValue(sequence((SqlCall) node));
@@ -59,7 +79,17 @@ final class ExpressionReader {
                     throw Errors.notSupported("a subquery", position);
             default -> {
                 if (node instanceof SqlCall call && call.getOperator() instanceof SqlFunction) {
-                    yield functions.read(call, functionName(call), position);
+                    String name = functionName(call);
+                    Expression operation =
+                            computed && call.getFunctionQuantifier() == null
+                                    ? operations.function(call, name)
+                                    : null;
+                    yield operation != null ? operation : functions.read(call, name, position);
+                }
+                Expression operation =
+                        computed && node instanceof SqlCall call ? operations.operator(call) : null;
+                if (operation != null) {
+                    yield operation;
                 }
                 String what = node instanceof SqlCall call ? call.getOperator().getName() : "";
                 throw Errors.notSupported(
@@ -68,9 +98,89 @@ final class ExpressionReader {
         };
     }
 
-    /** Says that there is something to select from, so that other names may be columns of it. */
-    void haveColumns() {
-        columns = true;
+    /** Reads a node as the given expression from now on. */
+    void replace(SqlNode node, Expression expression) {
+        replaced.put(node, expression);
+    }
+
+    /** Reads a bigint argument: as {@link #number}, or else computed; null for anything else. */
+    @Nullable Expression integer(SqlNode node, String what) throws SqlException {
+        Expression number = number(node);
+        return number != null || node.getKind() == SqlKind.LITERAL ? number : argument(node, what);
+    }
+
+    /** Returns whether a node contains one that was {@link #replace replaced}. */
+    boolean hasReplaced(SqlNode node) {
+        return replaced.containsKey(node)
+                || (node instanceof SqlCall call
+                        && call.getOperandList().stream()
+                                .anyMatch(operand -> operand != null && hasReplaced(operand)));
+    }
+
+    boolean readsComputed() {
+        return computed;
+    }
+
+    /**
+     * Reads an argument that is evaluated once for the statement; null if only literals and
+     * parameters are read.
+     *
+     * @param what the argument, for errors
+     */
+    @Nullable Expression argument(SqlNode node, String what) throws SqlException {
+        return computed ? constant(read(node), what, node) : null;
+    }
+
+    /** Returns the expression unless it depends on a sequence or on the row. */
+    Expression constant(Expression expression, String what, SqlNode place) throws SqlException {
+        for (Expression node : expression.nodes()) {
+            if (node.isSequenceCall()
+                    || node instanceof Expression.Column
+                    || node instanceof Expression.SeriesValue
+                    || (node instanceof Expression.Call call && call.isAggregate())) {
+                throw Errors.error(
+                        SqlState.FEATURE_NOT_SUPPORTED,
+                        "a sequence function, column or aggregate in " + what + " is not supported",
+                        "compute it from constants and parameters",
+                        Positions.of(place, source));
+            }
+        }
+        return expression;
+    }
+
+    /** Sets what there is to select from, so that names may be columns of it. */
+    void setColumns(String tableName, List<Expression> tableColumns) {
+        table = tableName;
+        columns = tableColumns;
+    }
+
+    /** Returns the columns that {@code *} or {@code table.*} stands for; none if it is unknown. */
+    List<Expression> star(SqlIdentifier star) throws SqlException {
+        boolean ours =
+                star.names.size() == 1
+                        || (star.names.size() == 2 && names.part(star, 0).equals(table));
+        return computed && ours ? columns : List.of();
+    }
+
+    /** Returns the column that an identifier names, or null. */
+    @Nullable Expression column(SqlIdentifier identifier) throws SqlException {
+        List<String> parts = names.parts(identifier);
+        if (!computed || parts.size() > 2 || (parts.size() == 2 && !parts.get(0).equals(table))) {
+            return null;
+        }
+        String name = parts.get(parts.size() - 1);
+        List<Expression> found =
+                columns.stream()
+                        .filter(column -> ExpressionText.label(column).equals(name))
+                        .toList();
+        if (found.size() > 1) {
+            throw Errors.error(
+                    SqlState.AMBIGUOUS_COLUMN,
+                    "column reference \"" + name + "\" is ambiguous",
+                    "",
+                    Positions.of(identifier, source));
+        }
+        return found.isEmpty() ? null : found.get(0);
     }
 
     /** Returns a bigint that is written out, or a parameter; null for anything else. */
@@ -111,6 +221,9 @@ final class ExpressionReader {
                         || operand instanceof Expression.SetValue
                         || operand instanceof Expression.NumberFor;
         String type = CastTypes.of(call.operand(1), bigint);
+        if (type == null && computed) {
+            type = CastTypes.ofComputed(call.operand(1));
+        }
         if (type == null) {
             throw Errors.notSupported(
                     "a cast to "
@@ -125,7 +238,10 @@ final class ExpressionReader {
         if (identifier.isStar()) {
             throw Errors.notSupported("*", position);
         }
-        if (SequenceCalls.isSequenceValue(identifier)) {
+        Expression column = columns.isEmpty() ? null : column(identifier);
+        if (column != null) {
+            return column;
+        } else if (SequenceCalls.isSequenceValue(identifier)) {
             int last = identifier.names.size() - 1;
             SequenceReference sequence =
                     new SequenceReference.Named(names.qualified(identifier.skipLast(1)));
@@ -149,12 +265,18 @@ final class ExpressionReader {
                 case "current_timestamp" -> {
                     return new Expression.SessionValue("now");
                 }
-                case "current_date", "current_time", "localtime", "localtimestamp" ->
+                case "current_date", "localtimestamp" -> {
+                    if (computed) {
+                        return new Expression.SessionValue(parts.get(0));
+                    }
+                    throw Errors.notSupported(parts.get(0), position);
+                }
+                case "current_time", "localtime" ->
                         throw Errors.notSupported(parts.get(0), position);
                 default -> {}
             }
         }
-        if (columns) {
+        if (!computed && !columns.isEmpty()) {
             throw Errors.notSupported("a column of generate_series", position);
         }
         throw Errors.error(
@@ -162,6 +284,16 @@ final class ExpressionReader {
                 "column \"" + Errors.shorten(String.join(".", parts)) + "\" does not exist",
                 "the next value of a sequence is nextval('name')",
                 position);
+    }
+
+    private static boolean isSignedNumber(SqlNode node) {
+        return (node.getKind() == SqlKind.MINUS_PREFIX || node.getKind() == SqlKind.PLUS_PREFIX)
+                ? isSignedNumber(((SqlCall) node).operand(0))
+                : node instanceof SqlLiteral literal && literal.getValue() instanceof BigDecimal;
+    }
+
+    private Expression prefix(SqlCall sign) throws SqlException {
+        return new Expression.Call(sign.getOperator().getName(), List.of(read(sign.operand(0))));
     }
 
     /** A number after signs; {@code -5::bigint} is the sign of the number, then the cast. */

@@ -8,15 +8,13 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.text.PostgresWords;
 import io.nextval.sql.text.SourceText;
-
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
-
-import java.util.Set;
 
 /** Reads the functions that are served: those of sequences and those of the session. */
 final class FunctionReader {
@@ -86,17 +84,25 @@ final class FunctionReader {
         SequenceReference sequence = sequence(call.operand(0), SETVAL, hint);
         SqlNode number = call.operand(1);
         Expression value = number(number);
-        if (value == null) {
+        if (value == null && isComputed(number)) {
+            value = expressions.read(number);
+        } else if (value == null) {
             throw wrong(SETVAL, hint, Positions.of(number, source));
         }
         if (count == 2) {
             return new Expression.SetValue(sequence, value, Expression.Literal.TRUE);
         }
         Expression called = bool(call.operand(2));
-        if (called == null) {
+        if (called == null && isComputed(call.operand(2))) {
+            called = expressions.read(call.operand(2));
+        } else if (called == null) {
             throw wrong(SETVAL, hint, Positions.of(call.operand(2), source));
         }
         return new Expression.SetValue(sequence, value, called);
+    }
+
+    private boolean isComputed(SqlNode argument) {
+        return expressions.readsComputed() && argument.getKind() != SqlKind.LITERAL;
     }
 
     private Expression numberFor(SqlCall call, int position) throws SqlException {
@@ -110,7 +116,10 @@ final class FunctionReader {
         return new Expression.NumberFor(sequence, key);
     }
 
-    /** The sequence that an argument names: a string, a parameter, or MariaDB's bare name. */
+    /**
+     * The sequence that an argument names: a string, a parameter, MariaDB's bare name or an
+     * expression.
+     */
     SequenceReference sequence(SqlNode argument, String message, String hint) throws SqlException {
         int position = Positions.of(argument, source);
         SqlNode node = argument;
@@ -127,6 +136,9 @@ final class FunctionReader {
                             && !Names.isQuoted(identifier, 0)
                             && !PostgresWords.isName(Identifier.fold(identifier.getSimple()));
             check(!reserved, message, hint, position);
+            if (expressions.column(identifier) != null) {
+                throw Errors.notSupported("a column as the name of a sequence", position);
+            }
             return new SequenceReference.Named(names.qualified(identifier));
         }
         if (node.getKind() == SqlKind.LITERAL
@@ -134,7 +146,12 @@ final class FunctionReader {
                 && literal.value() instanceof String text) {
             return new SequenceReference.Named(Names.fromString(text, Positions.of(node, source)));
         }
-        throw wrong(message, hint, position);
+        Expression computed =
+                isComputed(node) ? expressions.argument(node, "the name of a sequence") : null;
+        if (computed == null) {
+            throw wrong(message, hint, position);
+        }
+        return new SequenceReference.Computed(computed);
     }
 
     /**

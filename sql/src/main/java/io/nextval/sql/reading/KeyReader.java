@@ -5,7 +5,8 @@ import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.text.SourceText;
-
+import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -14,10 +15,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUnknownLiteral;
 import org.jspecify.annotations.Nullable;
 
-import java.util.List;
-import java.util.Set;
-
-/** Reads the key of {@code number_for}: a literal or a parameter, with the casts that type it. */
+/** Reads the key of {@code number_for}: an expression, with the casts that type it. */
 final class KeyReader {
     private static final Set<String> PLAIN_TYPES =
             Set.of("int2", "int4", "int8", "numeric", "text", "bool");
@@ -49,7 +47,12 @@ final class KeyReader {
             String unused = KeyText.of(key, List.of(), Positions.of(argument, source));
             return key;
         }
-        return value instanceof Expression.Parameter ? key : null;
+        if (key == null || value instanceof Expression.Parameter) {
+            return key;
+        }
+        return expressions.readsComputed() && !(value instanceof Expression.Literal)
+                ? expressions.constant(key, "an idempotency key", argument)
+                : null;
     }
 
     private static boolean isKeyType(String type) {
@@ -69,7 +72,7 @@ final class KeyReader {
         }
         return switch (node.getKind()) {
             case LITERAL, MINUS_PREFIX, PLUS_PREFIX, DYNAMIC_PARAM, CAST -> expressions.read(node);
-            default -> null;
+            default -> expressions.readsComputed() ? expressions.read(node) : null;
         };
     }
 

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A call of a function that the server executes, which must be the only expression of its SELECT.
  *
  * @param alias of its column; null if it has none
+ * @param item the only column of a SELECT without a table; null for any other query
  */
-record SoleCall(SqlCall call, String function, @Nullable String alias, boolean isSole) {
+record SoleCall(SqlCall call, String function, @Nullable String alias, @Nullable SqlNode item) {
     /** Finds the first call in a tree that passes a test of its name; null if there is none. */
     static @Nullable SoleCall find(SqlNode tree, Names names, BiPredicate<String, SqlCall> test)
             throws SqlException {
@@ -33,7 +34,12 @@ record SoleCall(SqlCall call, String function, @Nullable String alias, boolean i
             alias = names.simple(as.operand(1));
             item = as.operand(0);
         }
-        return new SoleCall(found, name(found), alias, item == found);
+        return new SoleCall(found, name(found), alias, item);
+    }
+
+    /** Whether the call is all that the query selects. */
+    boolean isSole() {
+        return item == call;
     }
 
     /** The label of the column. */

@@ -8,6 +8,7 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SessionAction.Kind;
@@ -19,11 +20,8 @@ import io.nextval.sql.text.Token;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.SqlOrderBy;
-import org.apache.calcite.sql.SqlSelect;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,10 +102,19 @@ public final class StatementReader {
     private static final String BESIDE =
             "a query with sequence functions may also use only constants, parameters and casts";
 
+    private static final String AROUND =
+            "docs/sql.md lists what a query with sequence functions may contain";
+
     private final SourceText source;
     private final Names names;
 
-    public StatementReader(SourceText source) {
+    private final boolean computed;
+
+    /**
+     * @param computed whether operators and other functions may stand around sequence functions
+     */
+    public StatementReader(SourceText source, boolean computed) {
+        this.computed = computed;
         this.source = source;
         this.names = new Names(source);
     }
@@ -199,7 +206,7 @@ public final class StatementReader {
         if (!SequenceCalls.isIn(value)) {
             throw Errors.notSupported(command + " of anything but a sequence", next.position());
         }
-        return new SelectReader(source, names).call(value);
+        return new SelectReader(source, names, computed).call(value);
     }
 
     /** {@code SELECT * FROM current_schema()} and its like; null for any other query. */
@@ -220,7 +227,7 @@ public final class StatementReader {
             return null;
         }
         source.skipTo(function.start());
-        return new SelectReader(source, names).call(Grammar.expression(source));
+        return new SelectReader(source, names, false).call(Grammar.expression(source));
     }
 
     private Statement query() throws SqlException {
@@ -237,17 +244,20 @@ public final class StatementReader {
         if (setting != null) {
             return setting;
         }
-        AccountCall account = new AccountCallReader(source, names).read(tree);
+        AccountCall account = new AccountCallReader(source, names, computed).read(tree);
         if (account != null) {
             return account;
         }
-        CounterCall counter = new CounterCallReader(source, names).read(tree);
+        CounterCall counter = new CounterCallReader(source, names, computed).read(tree);
         if (counter != null) {
             return counter;
         }
         boolean sequences = SequenceCalls.isIn(tree);
+        if (sequences && computed) {
+            return computed(tree);
+        }
         try {
-            Select select = select(tree);
+            Select select = new SelectReader(source, names, false).query(tree);
             if (sequences
                     || select.items().stream().noneMatch(item -> readsTime(item.expression()))) {
                 return select;
@@ -274,29 +284,26 @@ public final class StatementReader {
                         : readsTime(cast.operand()));
     }
 
-    private Select select(SqlNode tree) throws SqlException {
-        return switch (tree.getKind()) {
-            case SELECT -> new SelectReader(source, names).select((SqlSelect) tree);
-            case VALUES -> new SelectReader(source, names).values((SqlCall) tree);
-            case ORDER_BY -> limited((SqlOrderBy) tree);
-            default ->
-                    throw Errors.notSupported(
-                            tree.getKind().name().replace('_', ' '), Positions.of(tree, source));
-        };
-    }
-
-    /** Without a sequence, the query engine applies the limit. */
-    private Select limited(SqlOrderBy query) throws SqlException {
-        if (!query.orderList.isEmpty()) {
-            throw Errors.notSupported("ORDER BY", Positions.of(query.orderList, source));
+    private Statement computed(SqlNode tree) throws SqlException {
+        try {
+            ForwardSetval forward = new ForwardSetvalReader(source, names).read(tree);
+            if (forward != null) {
+                return forward;
+            }
+            Select select = new SelectReader(source, names, true).query(tree);
+            if (select.nodes().stream().noneMatch(Expression::isSequenceCall)) {
+                throw Errors.notSupported("a sequence function in an unused WITH query", 0);
+            }
+            return select;
+        } catch (SqlException e) {
+            if (!e.sqlState().equals(SqlState.FEATURE_NOT_SUPPORTED)) {
+                throw e;
+            }
+            String hint =
+                    ForwardSetvalReader.hasSetval(tree)
+                            ? ForwardSetval.HINT
+                            : e.hint().isEmpty() ? AROUND : e.hint();
+            throw Errors.error(e.sqlState(), e.getMessage(), hint, e.position());
         }
-        if (query.offset != null) {
-            throw Errors.notSupported("OFFSET", Positions.of(query.offset, source));
-        }
-        if (query.fetch == null || !SequenceCalls.isIn(query)) {
-            throw Errors.notSupported(
-                    "LIMIT", query.fetch == null ? 0 : Positions.of(query.fetch, source));
-        }
-        return new SelectReader(source, names).limited(select(query.query), query.fetch);
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * {@code SELECT settle('s', 17)} and its like: what a sequence's accounts are told or asked.
  *
  * @param label of its column
- * @param numbers {@link Expression.Literal} or {@link Expression.Parameter}, bigint
+ * @param numbers expressions without sequence functions, bigint
  * @param reason text; of {@link Function#VOID}, and perhaps of {@link Function#ADVANCE}, else null
  * @param named the series and the date of a counter, in the order of the text
  */

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param label of its column
  * @param values of {@link Function#SETVAL}, the value and whether it counts as issued; else empty
  * @param named in the order of the text; the key of {@code number_for} is among them
+ * @param around the column, with an {@link Expression.Column} in the place of the call; null if the
+ *     call is the whole column
  */
 public record CounterCall(
         Function function,
@@ -18,6 +20,7 @@ public record CounterCall(
         SequenceReference sequence,
         List<Expression> values,
         List<NamedArgument> named,
+        @Nullable Expression around,
         int parameterCount)
         implements Statement {
 

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An argument that is passed by name, as in {@code series => 'acme'}.
  *
- * @param value a literal or a parameter; a series or a key may have casts, see {@link KeyText}
+ * @param value an expression without sequence functions; a series or a key may have casts, see
+ *     {@link KeyText}
  */
 public record NamedArgument(Name name, Expression value) {
     /** The names that there are. */

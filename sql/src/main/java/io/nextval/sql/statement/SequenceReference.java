@@ -15,4 +15,7 @@ public sealed interface SequenceReference {
      * @param parameter 1 for the first {@code ?} of the text
      */
     record Argument(int parameter) implements SequenceReference {}
+
+    /** An expression without sequence functions names it, as in {@code nextval('doc_' || ?)}. */
+    record Computed(Expression name) implements SequenceReference {}
 }

@@ -28,6 +28,7 @@ public sealed interface Statement
                 DropUser,
                 Explain,
                 ForDatabase,
+                ForwardSetval,
                 Grant,
                 GrantMonitor,
                 Query,

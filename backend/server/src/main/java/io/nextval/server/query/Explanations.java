@@ -10,17 +10,13 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
-import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.program.ResultColumn;
-
-import org.apache.calcite.plan.RelOptUtil;
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.plan.RelOptUtil;
 
 /** The lines of EXPLAIN. Stateless. */
 final class Explanations {
@@ -40,29 +36,13 @@ final class Explanations {
     /** The sequences that a SELECT draws from or asks about, each with its schema. */
     static Set<QualifiedName> sequences(Select select, String schema) {
         Set<QualifiedName> names = new LinkedHashSet<>();
-        for (SelectItem item : select.items()) {
-            SequenceReference reference = reference(item.expression());
-            if (reference instanceof SequenceReference.Named named) {
+        for (Expression node : select.nodes()) {
+            if (node.sequence() instanceof SequenceReference.Named named) {
                 QualifiedName name = named.name();
                 names.add(name.schema() == null ? new QualifiedName(schema, name.name()) : name);
             }
         }
         return names;
-    }
-
-    private static @Nullable SequenceReference reference(Expression expression) {
-        if (expression instanceof Expression.NextValue next) {
-            return next.sequence();
-        } else if (expression instanceof Expression.CurrentValue current) {
-            return current.sequence();
-        } else if (expression instanceof Expression.SetValue set) {
-            return set.sequence();
-        } else if (expression instanceof Expression.NumberFor number) {
-            return number.sequence();
-        } else if (expression instanceof Expression.Cast cast) {
-            return reference(cast.operand());
-        }
-        return null;
     }
 
     /** Where the numbers of a sequence come from, and what holds for them. */

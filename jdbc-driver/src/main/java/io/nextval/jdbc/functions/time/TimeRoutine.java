@@ -53,6 +53,11 @@ public record TimeRoutine(String name, List<String> parameters, String result, B
         }
     }
 
+    /** Returns the name with the parameter types, such as {@code to_char(date,text)}. */
+    public String signature() {
+        return name + '(' + String.join(",", parameters) + ')';
+    }
+
     /** Returns whether a NULL argument is left out; otherwise it makes the result NULL. */
     public boolean ignoresNull() {
         return TimeRoutines.EXTREMES.contains(name);

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,7 @@ public final class TimeRoutines {
     static final Set<String> EXTREMES = Set.of("greatest", "least");
 
     private static final Map<String, List<TimeRoutine>> BY_NAME = new TreeMap<>();
+    private static final Map<String, TimeRoutine> BY_SIGNATURE = new HashMap<>();
 
     // Of several routines that fit equally well, the first one is taken.
     static {
@@ -217,8 +219,15 @@ public final class TimeRoutines {
     }
 
     private static void add(String name, String parameters, String result, TimeRoutine.Body body) {
-        BY_NAME.computeIfAbsent(name, key -> new ArrayList<>())
-                .add(new TimeRoutine(name, List.of(parameters.split(" ", -1)), result, body));
+        TimeRoutine routine =
+                new TimeRoutine(name, List.of(parameters.split(" ", -1)), result, body);
+        BY_NAME.computeIfAbsent(name, key -> new ArrayList<>()).add(routine);
+        BY_SIGNATURE.put(routine.signature(), routine);
+    }
+
+    /** Returns the routine with this {@link TimeRoutine#signature}, or null. */
+    public static @Nullable TimeRoutine withSignature(String signature) {
+        return BY_SIGNATURE.get(signature);
     }
 
     /** Returns the names of all operators and functions. */

@@ -110,7 +110,10 @@ public final class Arithmetic {
                 if (b.signum() == 0) {
                     throw divisionByZero();
                 }
-                yield a.remainder(b);
+                yield a.remainder(b)
+                        .setScale(
+                                Math.max(0, Math.max(a.scale(), b.scale())),
+                                RoundingMode.UNNECESSARY);
             }
         };
     }

@@ -4,20 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.nextval.testkit.ClientRelay;
-
-import org.hibernate.dialect.PostgreSQLDialect;
-import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.postgresql.PGConnection;
-import org.springframework.dao.QueryTimeoutException;
-import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +16,18 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hibernate.dialect.PostgreSQLDialect;
+import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.postgresql.PGConnection;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 
 /** Pools of several versions keep the database's connection when the cluster takes too long. */
 @Timeout(60)
@@ -80,7 +78,7 @@ final class PoolVersionsIT {
                     PreparedStatement draw =
                             connection.prepareStatement("SELECT nextval('orders')");
                     PreparedStatement rewritten =
-                            connection.prepareStatement("SELECT nextval('orders') + 1")) {
+                            connection.prepareStatement("SELECT nextval('orders') WHERE true")) {
                 session = connection.unwrap(PGConnection.class).getBackendPID();
                 draw.executeQuery().close();
                 relay.mode(ClientRelay.Mode.LOSE_ANSWERS);

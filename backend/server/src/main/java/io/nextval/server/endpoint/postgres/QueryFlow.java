@@ -10,11 +10,9 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The simple and the extended query protocol: what Query, Parse, Bind, Describe, Execute and Close
@@ -377,7 +375,9 @@ final class QueryFlow {
             return null;
         }
         PreparedProgram program = known(text, List.of());
-        if (program != null && !program.program().nameParameters().isEmpty()) {
+        if (program != null && program.program().computesNames()) {
+            return null;
+        } else if (program != null && !program.program().nameParameters().isEmpty()) {
             program = known(text, portal.names(program.program().nameParameters()));
         }
         return program != null

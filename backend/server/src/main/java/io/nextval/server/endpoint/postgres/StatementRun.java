@@ -18,15 +18,13 @@ import io.nextval.wire.ValueText;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What may block of a client's session: each method is called on a thread of the gateway, one at a
@@ -79,8 +77,10 @@ final class StatementRun {
     static List<NameArgument> standIns(PreparedProgram program) {
         List<NameArgument> names = new ArrayList<>();
         for (int parameter : program.program().nameParameters()) {
-            boolean limit = program.program().parameterTypes().get(parameter - 1).equals("int8");
-            names.add(new NameArgument(parameter, limit ? "1" : "public.any"));
+            boolean limit =
+                    program.program().computedName(parameter) == null
+                            && program.program().parameterTypes().get(parameter - 1).equals("int8");
+            names.add(new NameArgument(parameter, limit ? "1" : "public.any" + parameter));
         }
         return names;
     }
@@ -165,7 +165,11 @@ final class StatementRun {
             String tag = program.program().tag();
             List<ResultColumn> columns = portal.statement.columns();
             if (columns == null) {
-                columns = program.columns();
+                columns =
+                        program.program().computesNames()
+                                ? compile(Objects.requireNonNull(portal.statement.text()), failed)
+                                        .columns()
+                                : program.columns();
             }
             if (describes && (portal.statement.columns() != null || program.givesRows())) {
                 BackendWriter.rowDescription(output.buffer(), columns, portal.formats);

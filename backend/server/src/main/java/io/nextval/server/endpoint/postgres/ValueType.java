@@ -1,15 +1,13 @@
 package io.nextval.server.endpoint.postgres;
 
 import io.netty.buffer.ByteBuf;
+import io.nextval.jdbc.functions.value.ArrayTexts;
 import io.nextval.jdbc.values.Casts;
 import io.nextval.jdbc.values.ColumnType;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.ValueText;
-
-import org.jspecify.annotations.Nullable;
-
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +17,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The types of results, and those that clients may give parameters in, with PostgreSQL's oids and
@@ -38,6 +38,12 @@ enum ValueType {
     INTERVAL(1186, 16),
     TIMESTAMPTZ(1184, 8),
     NUMERIC(1700, -1),
+    // only of results
+    INT2_ARRAY(1005, -1),
+    INT4_ARRAY(1007, -1),
+    INT8_ARRAY(1016, -1),
+    NUMERIC_ARRAY(1231, -1),
+    TEXT_ARRAY(1009, -1),
 
     // only of parameters
     BYTEA(17, -1),
@@ -76,6 +82,11 @@ enum ValueType {
             case "timestamp" -> TIMESTAMP;
             case "interval" -> INTERVAL;
             case "bool" -> BOOL;
+            case "_int2" -> INT2_ARRAY;
+            case "_int4" -> INT4_ARRAY;
+            case "_int8" -> INT8_ARRAY;
+            case "_numeric" -> NUMERIC_ARRAY;
+            case "_text" -> TEXT_ARRAY;
             default -> TEXT;
         };
     }
@@ -105,20 +116,35 @@ enum ValueType {
             case "timestamp without time zone" -> TIMESTAMP;
             default ->
                     Arrays.stream(values())
-                            .filter(type -> type.name().equalsIgnoreCase(name))
+                            .filter(
+                                    type ->
+                                            type.element() == null
+                                                    && type.name().equalsIgnoreCase(name))
                             .findFirst()
                             .orElse(null);
         };
     }
 
-    /** The type with this oid; null if there is none here. */
+    /** The type of a parameter with this oid; null if there is none here. */
     static @Nullable ValueType of(int oid) {
         for (ValueType type : values()) {
-            if (type.oid == oid) {
+            if (type.oid == oid && type.element() == null) {
                 return type;
             }
         }
         return null;
+    }
+
+    /** The type of an array's elements; null for any other type. */
+    private @Nullable ValueType element() {
+        return switch (this) {
+            case INT2_ARRAY -> INT2;
+            case INT4_ARRAY -> INT4;
+            case INT8_ARRAY -> INT8;
+            case NUMERIC_ARRAY -> NUMERIC;
+            case TEXT_ARRAY -> TEXT;
+            default -> null;
+        };
     }
 
     int oid() {
@@ -139,7 +165,10 @@ enum ValueType {
         }
         int start = out.writerIndex();
         out.writeInt(0);
-        if (binary && (this == DATE || this == TIMESTAMP || this == INTERVAL)) {
+        ValueType element = binary ? element() : null;
+        if (element != null) {
+            element.writeArray(out, ArrayTexts.elements(value.toString()), zone);
+        } else if (binary && (this == DATE || this == TIMESTAMP || this == INTERVAL)) {
             BinaryTimes.write(out, ColumnType.valueOf(name()).read(value));
         } else if (binary) {
             writeBinary(out, Casts.to(value, name().toLowerCase(Locale.ROOT), zone), zone);
@@ -147,6 +176,16 @@ enum ValueType {
             out.writeCharSequence(text(value, zone), StandardCharsets.UTF_8);
         }
         out.setInt(start, out.writerIndex() - start - Integer.BYTES);
+    }
+
+    /** Writes one dimension of values of this type, with the lower bound 1. */
+    private void writeArray(ByteBuf out, List<@Nullable String> elements, ZoneId zone)
+            throws SQLException {
+        out.writeInt(1).writeInt(elements.contains(null) ? 1 : 0).writeInt(oid);
+        out.writeInt(elements.size()).writeInt(1);
+        for (String element : elements) {
+            write(out, element, true, zone);
+        }
     }
 
     private static String text(Object value, ZoneId zone) {
@@ -224,7 +263,7 @@ enum ValueType {
                             .atZone(zone)
                             .withLaterOffsetAtOverlap()
                             .toInstant();
-            case TEXT, NAME, UNKNOWN, BPCHAR, VARCHAR -> FrontendReader.utf8(bytes);
+            default -> FrontendReader.utf8(bytes);
         };
     }
 

@@ -14,6 +14,7 @@ import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.execution.expressions.ComputedArguments;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
@@ -21,7 +22,6 @@ import io.nextval.server.state.Slots;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.sql.CounterArguments;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -72,7 +72,7 @@ final class AccountStatements {
                 types[parameter.index() - 1] = "int8";
             }
         }
-        CounterArguments.type(call.named(), types);
+        ComputedArguments.type(call, types);
         boolean named =
                 !(call.sequence() instanceof SequenceReference.Argument argument)
                         || names.containsKey(argument.parameter());

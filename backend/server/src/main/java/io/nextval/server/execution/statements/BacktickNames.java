@@ -16,23 +16,21 @@ import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.Select;
-import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which sequence a name in backticks means. In MariaDB {@code `ORDERS`} and {@code
@@ -141,14 +139,15 @@ final class BacktickNames {
             return grant.target() instanceof Grant.Sequences several ? several.names() : List.of();
         } else if (statement instanceof Show show) {
             return show.name() == null ? List.of() : List.of(show.name());
+        } else if (statement instanceof ForwardSetval set) {
+            return List.of(set.sequence());
         } else if (statement instanceof Explain explain) {
             return names(explain.statement());
         }
         List<QualifiedName> names = new ArrayList<>();
         if (statement instanceof Select select) {
-            for (SelectItem item : select.items()) {
-                Expression expression = SelectPlanner.uncast(item.expression());
-                if (SelectPlanner.reference(expression) instanceof SequenceReference.Named named) {
+            for (Expression expression : select.nodes()) {
+                if (expression.sequence() instanceof SequenceReference.Named named) {
                     names.add(named.name());
                 }
             }

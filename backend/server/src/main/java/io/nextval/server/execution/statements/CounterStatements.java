@@ -17,6 +17,9 @@ import io.nextval.server.execution.context.Actors;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.PermissionErrors;
+import io.nextval.server.execution.expressions.ArgumentEvaluator;
+import io.nextval.server.execution.expressions.ComputedArguments;
+import io.nextval.server.execution.expressions.ResultExpression;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
@@ -51,6 +54,7 @@ import io.nextval.wire.program.RowSource;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +83,11 @@ final class CounterStatements {
             throws SqlException {
         String[] types = new String[call.parameterCount()];
         Arrays.fill(types, "text");
-        CounterArguments.type(call.named(), types);
+        ComputedArguments.type(call, types);
+        String type =
+                call.around() == null
+                        ? type(call)
+                        : ResultExpression.type(call.around(), type(call), types).type();
         for (int i = 0; i < call.values().size(); i++) {
             if (call.values().get(i) instanceof Expression.Parameter parameter) {
                 types[parameter.index() - 1] = i == 0 ? "int8" : "bool";
@@ -105,7 +113,7 @@ final class CounterStatements {
                 slot,
                 types,
                 List.of(),
-                List.of(new ProgramColumn(call.label(), type(call), new ColumnSource.Opaque())),
+                List.of(new ProgramColumn(call.label(), type, new ColumnSource.Opaque())),
                 draws ? List.of(new SequenceRef(schema, name.name(), slot)) : List.of());
     }
 
@@ -148,6 +156,14 @@ final class CounterStatements {
             SequenceName name =
                     new SequenceName(Schemas.nameOf(written, request.schema()), written.name());
             CounterChoice choice = choice(call.named(), request.parameters());
+            ResultExpression around =
+                    call.around() == null
+                            ? null
+                            : new ResultExpression(
+                                    call.around(),
+                                    type(call),
+                                    call.parameterCount(),
+                                    new ArgumentEvaluator(request, client, call.parameterCount()));
             Actor actor = actors.of(client.sessionUser());
             int group =
                     request.ticket() != null
@@ -162,14 +178,16 @@ final class CounterStatements {
                 return new StatementRouter.Later(
                         replica.read(state -> peek(state, name, choice, actor))
                                 .thenApply(
-                                        frame -> new StatementRouter.Answered(shown(call, frame))));
+                                        frame ->
+                                                new StatementRouter.Answered(
+                                                        shown(call, around, frame))));
             }
             return new StatementRouter.Shown(
                     new StatementRouter.Proposed(
                             group,
                             command(call, name, choice, request, actor),
                             AnswerMessages.of(written, request.schema())),
-                    replies -> new ObservedReplies(replies, frame -> shown(call, frame)));
+                    replies -> new ObservedReplies(replies, frame -> shown(call, around, frame)));
         } catch (CommandFormatException e) {
             return new StatementRouter.Answered(
                     FailureFrames.of(
@@ -241,6 +259,22 @@ final class CounterStatements {
         return answer instanceof Answer.Rejected refusal
                 ? FailureFrames.of(refusal, refusal.message())
                 : CountedAnswer.code(((Answer.Coded) answer).code(), List.of());
+    }
+
+    private static Frame shown(CounterCall call, @Nullable ResultExpression around, Frame frame) {
+        Frame shown = shown(call, frame);
+        if (around == null || !(shown instanceof Result row)) {
+            return shown;
+        }
+        try {
+            return new Result(
+                    List.of(new ResultColumn(call.label(), around.type())),
+                    List.of(Collections.singletonList(around.around(row.rows().get(0).get(0)))),
+                    -1,
+                    row.notices());
+        } catch (SqlException e) {
+            return FailureFrames.of(e);
+        }
     }
 
     /** Turns a group's response into the row of the call. */

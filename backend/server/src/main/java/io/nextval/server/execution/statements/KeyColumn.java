@@ -1,13 +1,14 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.jdbc.values.Casts;
-import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.errors.FailureFrames;
-import io.nextval.server.monitoring.instruments.EntryTimes;
+import io.nextval.server.execution.expressions.ArgumentEvaluator;
+import io.nextval.server.execution.expressions.ResultExpression;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
@@ -20,42 +21,49 @@ import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The result column of {@code number_for}, with its optional cast. Immutable.
+ * The result column of {@code number_for}, for one execution.
  *
  * @param type short type name, such as {@code int8}
+ * @param around null if the column is the number, with at most a cast to {@code type}
  */
-record KeyColumn(String label, String type) {
-
-    static KeyColumn of(SelectItem item) throws SqlException {
-        if (!(item.expression() instanceof Expression.Cast cast)) {
-            return new KeyColumn(item.label(), "int8");
-        } else if (cast.operand() instanceof Expression.NumberFor) {
-            return new KeyColumn(item.label(), cast.typeName());
+record KeyColumn(String label, String type, @Nullable ResultExpression around) {
+    static KeyColumn of(Select select, ArgumentEvaluator arguments) throws SqlException {
+        SelectItem item = select.items().get(0);
+        String type = plainType(item.expression());
+        if (type != null) {
+            return new KeyColumn(item.label(), type, null);
         }
-        throw SelectPlanner.castOfCast();
+        ResultExpression around =
+                new ResultExpression(item.expression(), "int8", select.parameterCount(), arguments);
+        return new KeyColumn(item.label(), around.type(), around);
+    }
+
+    /** Returns the column's type, and sets the types of the parameters around the number. */
+    static String type(Expression expression, String[] parameterTypes) throws SqlException {
+        String type = plainType(expression);
+        return type != null
+                ? type
+                : ResultExpression.type(expression, "int8", parameterTypes).type();
+    }
+
+    private static @Nullable String plainType(Expression expression) {
+        if (expression instanceof Expression.Cast cast) {
+            return cast.operand() instanceof Expression.NumberFor
+                            && SelectPlanner.isPlainType(cast.typeName())
+                    ? cast.typeName()
+                    : null;
+        }
+        return expression instanceof Expression.NumberFor ? "int8" : null;
     }
 
     /** Wraps the replies so that the number in a group's response becomes a one-row result. */
     Replies on(Replies replies) {
-        return new Replies() {
-            @Override
-            public void reply(int requestId, Frame frame) {
-                replies.reply(requestId, shown(frame));
-            }
-
-            @Override
-            public void inEntry(EntryTimes entry) {
-                replies.inEntry(entry);
-            }
-
-            @Override
-            public ClientInfo client() {
-                return replies.client();
-            }
-        };
+        return new ObservedReplies(replies, this::shown);
     }
 
     private Frame shown(Frame frame) {
@@ -87,11 +95,16 @@ record KeyColumn(String label, String type) {
     private Frame row(long number, List<Notice> notices) {
         Object value;
         try {
-            value = Casts.to(number, type, ZoneOffset.UTC);
+            value = around == null ? Casts.to(number, type, ZoneOffset.UTC) : around.around(number);
+        } catch (SqlException e) {
+            return FailureFrames.of(e);
         } catch (SQLException e) {
             return FailureFrames.of(e.getSQLState(), String.valueOf(e.getMessage()));
         }
         return new Result(
-                List.of(new ResultColumn(label, type)), List.of(List.of(value)), -1, notices);
+                List.of(new ResultColumn(label, type)),
+                List.of(Collections.singletonList(value)),
+                -1,
+                notices);
     }
 }

@@ -9,16 +9,18 @@ import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.context.Actors;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.server.execution.expressions.ArgumentEvaluator;
+import io.nextval.server.execution.expressions.IdempotencyKeys;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.StateLimits;
-import io.nextval.sql.KeyText;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.RowSource.LimitedRow;
 import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Execute;
@@ -30,13 +32,11 @@ import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes {@code SELECT number_for('s', 'key')}. Thread-safe; never blocks.
@@ -57,12 +57,22 @@ final class NumberForStatement {
 
     /** The {@code number_for} call of a statement; null for any other statement. */
     static Expression.@Nullable NumberFor in(@Nullable Statement statement) {
-        return statement instanceof Select select
-                        && select.items().size() == 1
-                        && SelectPlanner.uncast(select.items().get(0).expression())
-                                instanceof Expression.NumberFor number
-                ? number
+        return statement instanceof Select select && select.items().size() == 1
+                ? in(select.items().get(0).expression())
                 : null;
+    }
+
+    private static Expression.@Nullable NumberFor in(Expression expression) {
+        if (expression instanceof Expression.NumberFor number) {
+            return number;
+        }
+        for (Expression operand : expression.operands()) {
+            Expression.NumberFor number = in(operand);
+            if (number != null) {
+                return number;
+            }
+        }
+        return null;
     }
 
     /**
@@ -79,13 +89,10 @@ final class NumberForStatement {
             throws SqlException {
         String[] types = new String[select.parameterCount()];
         Arrays.fill(types, "text");
-        for (Expression key = number.key();
-                key instanceof Expression.Cast cast;
-                key = cast.operand()) {
-            if (cast.operand() instanceof Expression.Parameter parameter) {
-                types[parameter.index() - 1] = cast.typeName();
-            }
-        }
+        IdempotencyKeys.checkClock(number.key(), "an idempotency key");
+        IdempotencyKeys.type(number.key(), types);
+        SelectItem item = select.items().get(0);
+        String type = KeyColumn.type(item.expression(), types);
         if (select.rows() instanceof LimitedRow limited) {
             types[limited.parameter() - 1] = "int8";
         }
@@ -103,12 +110,12 @@ final class NumberForStatement {
         QualifiedName name = SelectPlanner.name(number.sequence(), names);
         String schema = schemas.of(name, sessionSchema, Schemas.Use.FUNCTION).name();
         int slot = Slots.of(schema, name.name());
-        KeyColumn shown = KeyColumn.of(select.items().get(0));
+
         return program(
                 slot,
                 types,
                 List.of(),
-                List.of(new ProgramColumn(shown.label(), shown.type(), new ColumnSource.Opaque())),
+                List.of(new ProgramColumn(item.label(), type, new ColumnSource.Opaque())),
                 List.of(new SequenceRef(schema, name.name(), slot)));
     }
 
@@ -134,8 +141,13 @@ final class NumberForStatement {
     StatementRouter.Outcome execute(
             Select select, Expression.NumberFor number, Execute request, ClientInfo client) {
         try {
+            ArgumentEvaluator arguments =
+                    new ArgumentEvaluator(request, client, select.parameterCount());
             QualifiedName name =
-                    SelectPlanner.name(number.sequence(), texts(number, request.parameters()));
+                    number.sequence() instanceof SequenceReference.Computed computed
+                            ? arguments.name(computed).name()
+                            : SelectPlanner.name(
+                                    number.sequence(), texts(number, request.parameters()));
             String schema = Schemas.nameOf(name, request.schema());
             int slot = Slots.of(schema, name.name());
             int group = Slots.owner(view.topology().slots(), slot);
@@ -150,12 +162,12 @@ final class NumberForStatement {
                             actor.superuser(),
                             schema,
                             name.name(),
-                            KeyText.of(number.key(), request.parameters(), 0),
+                            IdempotencyKeys.text(number.key(), request.parameters(), arguments),
                             isFull());
             return new StatementRouter.Shown(
                     new StatementRouter.Proposed(
                             group, command, AnswerMessages.of(name, request.schema())),
-                    KeyColumn.of(select.items().get(0))::on);
+                    KeyColumn.of(select, arguments)::on);
         } catch (CommandFormatException e) {
             return new StatementRouter.Answered(
                     FailureFrames.of(

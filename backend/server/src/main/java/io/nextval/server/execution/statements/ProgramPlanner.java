@@ -25,6 +25,7 @@ import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Query;
@@ -81,7 +82,16 @@ final class ProgramPlanner {
     static Program plan(
             Statement statement, String sessionSchema, Map<Integer, String> names, Schemas schemas)
             throws SqlException {
-        if (statement instanceof Select select) {
+        return ComputedNames.plan(
+                statement, names, plain -> withPlainNames(plain, sessionSchema, names, schemas));
+    }
+
+    private static Program withPlainNames(
+            Statement statement, String sessionSchema, Map<Integer, String> names, Schemas schemas)
+            throws SqlException {
+        if (statement instanceof ForwardSetval set) {
+            return ForwardSetvalStatement.plan(set, sessionSchema, schemas);
+        } else if (statement instanceof Select select) {
             return SelectPlanner.plan(select, sessionSchema, names, schemas);
         } else if (statement instanceof AccountCall call) {
             return AccountStatements.program(call, sessionSchema, names, schemas);

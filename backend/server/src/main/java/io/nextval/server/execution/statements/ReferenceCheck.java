@@ -17,7 +17,6 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
-import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
@@ -29,10 +28,6 @@ import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.program.ColumnSource;
-import io.nextval.wire.program.ProgramColumn;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers a select of sequences that is sent as a text. Drivers run such a select themselves, and
@@ -62,14 +58,7 @@ final class ReferenceCheck {
 
     /** True if the select calls a function of a sequence. */
     static boolean ofSequences(Select select) {
-        for (SelectItem item : select.items()) {
-            Expression expression = SelectPlanner.uncast(item.expression());
-            if (expression instanceof Expression.LastValue
-                    || SelectPlanner.reference(expression) != null) {
-                return true;
-            }
-        }
-        return false;
+        return select.nodes().stream().anyMatch(Expression::isSequenceCall);
     }
 
     /**
@@ -98,9 +87,8 @@ final class ReferenceCheck {
         List<Asked> asked = new ArrayList<>();
         Set<SequenceRef> changed = new HashSet<>();
         boolean drawn = false;
-        for (SelectItem item : select.items()) {
-            Expression expression = SelectPlanner.uncast(item.expression());
-            SequenceReference reference = SelectPlanner.reference(expression);
+        for (Expression expression : select.nodes()) {
+            SequenceReference reference = expression.sequence();
             if (reference == null) {
                 if (expression instanceof Expression.LastValue && !drawn) {
                     asked.add(new Asked(null, NO_NAME, 0, undefined("lastval")));
@@ -138,8 +126,10 @@ final class ReferenceCheck {
      */
     CompletableFuture<Frame> readable(Program program, Actor actor) {
         List<Asked> asked = new ArrayList<>();
-        for (ProgramColumn column : program.columns()) {
-            if (column.source() instanceof ColumnSource.CurrentOf current) {
+        List<ColumnSource> sources = new ArrayList<>(program.rows().inputs());
+        program.columns().forEach(column -> sources.add(column.source()));
+        for (ColumnSource source : sources) {
+            if (source instanceof ColumnSource.CurrentOf current) {
                 SequenceRef sequence = program.sequences().get(current.sequence());
                 QualifiedName name = new QualifiedName(null, sequence.name());
                 asked.add(new Asked(sequence, name, READING, null));

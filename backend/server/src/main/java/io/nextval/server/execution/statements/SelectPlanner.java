@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.execution.context.Schemas;
+import io.nextval.server.execution.expressions.ExpressionTyper;
 import io.nextval.server.state.Slots;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
@@ -18,14 +19,13 @@ import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -33,6 +33,9 @@ import java.util.TreeSet;
  * driver makes the rows. For one statement.
  */
 final class SelectPlanner {
+    private static final Set<String> PLAIN_TYPES =
+            Set.of("int2", "int4", "int8", "numeric", "float8", "text", "bool", "timestamptz");
+
     private final String sessionSchema;
     private final Map<Integer, String> names;
     private final Schemas schemas;
@@ -64,6 +67,10 @@ final class SelectPlanner {
         SelectPlanner planner =
                 new SelectPlanner(select.parameterCount(), sessionSchema, names, schemas);
         List<Integer> wanted = nameParameters(select);
+        planner.typeRows(select);
+        if (!isPlain(select)) {
+            return planner.computed(select, wanted);
+        }
         planner.typeParameters(select);
         if (!names.keySet().containsAll(wanted)) {
             return planner.program(wanted, List.of(), RowSource.SINGLE);
@@ -73,6 +80,65 @@ final class SelectPlanner {
             columns.add(planner.column(item));
         }
         return planner.program(List.of(), columns, rows(select, names));
+    }
+
+    private Program computed(Select select, List<Integer> wanted) throws SqlException {
+        if (select.nodes().stream().noneMatch(Expression::isSequenceCall)) {
+            throw castOfCast();
+        } else if (!names.keySet().containsAll(wanted)) {
+            List<SequenceReference> named =
+                    select.nodes().stream()
+                            .map(Expression::sequence)
+                            .filter(Objects::nonNull)
+                            .toList();
+            List<ProgramColumn> unused =
+                    new ComputedColumns(select, parameterTypes, named::indexOf).columns();
+            return program(wanted, List.of(), RowSource.SINGLE);
+        }
+        ComputedColumns computed = new ComputedColumns(select, parameterTypes, this::sequence);
+        List<ProgramColumn> columns = computed.columns();
+        return program(List.of(), columns, rows(select, names).with(computed.inputs()));
+    }
+
+    /**
+     * Returns whether each column is one value with at most one cast, as every client can run it.
+     */
+    static boolean isPlain(Select select) {
+        return select.subquery().isEmpty()
+                && select.items().stream().allMatch(item -> isPlain(item.expression()));
+    }
+
+    private static boolean isPlain(Expression column) {
+        if (!(column instanceof Expression.Cast cast)) {
+            return isValue(column);
+        }
+        // A cast inside another is left out where it changes nothing.
+        boolean plain =
+                cast.operand() instanceof Expression.Cast inner
+                        ? isValue(inner.operand())
+                                && !(inner.operand() instanceof Expression.NumberFor)
+                                && typeName(inner.operand()).equals(inner.typeName())
+                        : isValue(cast.operand());
+        return plain && isPlainType(cast.typeName());
+    }
+
+    /** Returns whether every client can cast a column to the type. */
+    static boolean isPlainType(String type) {
+        return PLAIN_TYPES.contains(type);
+    }
+
+    private static boolean isValue(Expression expression) {
+        if (expression instanceof Expression.SetValue set) {
+            return isWritten(set.value()) && isWritten(set.called());
+        } else if (expression instanceof Expression.SessionValue session) {
+            return session.name().equals("now") || !ExpressionTyper.readsClock(session);
+        }
+        return expression.isSequenceCall() || isWritten(expression);
+    }
+
+    private static boolean isWritten(Expression expression) {
+        return expression instanceof Expression.Literal
+                || expression instanceof Expression.Parameter;
     }
 
     private Program program(List<Integer> wanted, List<ProgramColumn> columns, RowSource rows) {
@@ -92,8 +158,8 @@ final class SelectPlanner {
     /** The parameters whose values a program depends on: sequence names, and LIMIT. */
     static List<Integer> nameParameters(Select select) {
         TreeSet<Integer> parameters = new TreeSet<>();
-        for (SelectItem item : select.items()) {
-            if (reference(uncast(item.expression())) instanceof SequenceReference.Argument a) {
+        for (Expression node : select.nodes()) {
+            if (node.sequence() instanceof SequenceReference.Argument a) {
                 parameters.add(a.parameter());
             }
         }
@@ -103,25 +169,12 @@ final class SelectPlanner {
         return List.copyOf(parameters);
     }
 
-    static Expression uncast(Expression expression) {
+    private static Expression uncast(Expression expression) {
         Expression inner = expression;
         while (inner instanceof Expression.Cast cast) {
             inner = cast.operand();
         }
         return inner;
-    }
-
-    static @Nullable SequenceReference reference(Expression expression) {
-        if (expression instanceof Expression.NextValue next) {
-            return next.sequence();
-        } else if (expression instanceof Expression.CurrentValue current) {
-            return current.sequence();
-        } else if (expression instanceof Expression.SetValue set) {
-            return set.sequence();
-        } else if (expression instanceof Expression.NumberFor number) {
-            return number.sequence();
-        }
-        return null;
     }
 
     /** What casts and functions say of parameters; nothing is said of the others. */
@@ -136,6 +189,9 @@ final class SelectPlanner {
                 type(set.called(), "bool");
             }
         }
+    }
+
+    private void typeRows(Select select) {
         if (select.rows() instanceof io.nextval.sql.statement.RowSource.Series series) {
             type(series.from(), "int8");
             type(series.to(), "int8");
@@ -155,20 +211,7 @@ final class SelectPlanner {
         if (!(expression instanceof Expression.Cast cast)) {
             return new ProgramColumn(item.label(), typeName(expression), source(expression));
         }
-        Expression operand = cast.operand();
-        if (operand instanceof Expression.Cast inner) {
-            operand = flattened(inner);
-        }
-        return new ProgramColumn(item.label(), cast.typeName(), source(operand));
-    }
-
-    /** A column is cast once; a cast inside another is left out where it changes nothing. */
-    private static Expression flattened(Expression.Cast inner) throws SqlException {
-        Expression operand = inner.operand();
-        if (operand instanceof Expression.Cast || !typeName(operand).equals(inner.typeName())) {
-            throw castOfCast();
-        }
-        return operand;
+        return new ProgramColumn(item.label(), cast.typeName(), source(uncast(cast)));
     }
 
     static SqlException castOfCast() {

@@ -12,6 +12,8 @@ import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.context.Users;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.NearestNames;
+import io.nextval.server.execution.expressions.ArgumentEvaluator;
+import io.nextval.server.execution.expressions.ComputedArguments;
 import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.query.run.SessionInfo;
@@ -26,6 +28,7 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.ShowCounters;
 import io.nextval.sql.statement.ShowKeys;
@@ -58,6 +61,8 @@ public final class StatementRouter implements AutoCloseable {
     /** The name of the only database, and the default user name. */
     static final String DATABASE = "nextval";
 
+    private static final int EXPRESSIONS_VERSION = 5;
+
     private static final Failure NO_TICKET =
             FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command requires a request id");
 
@@ -73,6 +78,7 @@ public final class StatementRouter implements AutoCloseable {
     private final BacktickNames backticks;
     private final NumberForStatement keys;
     private final CounterStatements counters;
+    private final ForwardSetvalStatement forward;
     private final KeyParts parts;
     private final CounterParts counterParts;
     private final DropWarnings drops;
@@ -96,6 +102,7 @@ public final class StatementRouter implements AutoCloseable {
         this.users = new UserStatements(view);
         this.keys = new NumberForStatement(view);
         this.counters = new CounterStatements(view);
+        this.forward = new ForwardSetvalStatement(view);
         this.parts = new KeyParts(view);
         this.counterParts = new CounterParts(view, parsers);
         this.drops = new DropWarnings(view, parsers);
@@ -140,12 +147,29 @@ public final class StatementRouter implements AutoCloseable {
     public Outcome compile(Compile request, ClientInfo client) {
         try {
             Reading reading = cache.parse(request.sql());
+            checkVersion(reading, client);
             return backticks.meant(
                     reading,
                     request.schema(),
                     meant -> compile(meant, reading.notices(), request, client));
         } catch (SqlException e) {
             return new Answered(FailureFrames.of(e));
+        }
+    }
+
+    /** Clients of the older protocols cannot evaluate expressions. */
+    private static void checkVersion(Reading reading, ClientInfo client) throws SqlException {
+        if (client.version() >= EXPRESSIONS_VERSION) {
+            return;
+        }
+        SqlException e = reading.withoutExpressions();
+        if (e == null
+                && reading.statement() instanceof Select select
+                && !SelectPlanner.isPlain(select)) {
+            e = SelectPlanner.castOfCast();
+        }
+        if (e != null) {
+            throw e;
         }
     }
 
@@ -213,10 +237,10 @@ public final class StatementRouter implements AutoCloseable {
             return each(request, client);
         }
         try {
+            Reading reading = cache.parse(request.sql());
+            checkVersion(reading, client);
             return backticks.meant(
-                    cache.parse(request.sql()),
-                    request.schema(),
-                    meant -> execute(meant, request, client));
+                    reading, request.schema(), meant -> execute(meant, request, client));
         } catch (SqlException e) {
             return new Answered(FailureFrames.of(e));
         }
@@ -233,7 +257,9 @@ public final class StatementRouter implements AutoCloseable {
                 && reading != null
                 && reading.folded() == null
                 && call.function() != CounterCall.Function.PEEKCODE) {
-            return counters.execute(call, request, client);
+            return reading.withoutExpressions() == null
+                    ? counters.execute(call, request, client)
+                    : execute(call, request, client);
         }
         Expression.NumberFor number = NumberForStatement.in(statement);
         return number != null
@@ -256,15 +282,24 @@ public final class StatementRouter implements AutoCloseable {
                 : attempt(client.sessionUser(), attempt);
     }
 
-    private Outcome execute(Statement statement, Execute request, ClientInfo client) {
-        Expression.NumberFor number = NumberForStatement.in(statement);
+    private Outcome execute(Statement written, Execute request, ClientInfo client) {
+        Expression.NumberFor number = NumberForStatement.in(written);
         if (number != null) {
-            return keys.execute((Select) statement, number, request, client);
-        } else if (statement instanceof CounterCall call) {
-            return counters.execute(call, request, client);
+            return keys.execute((Select) written, number, request, client);
         }
         try {
-            if (statement instanceof AccountCall call) {
+            Statement statement =
+                    ComputedArguments.bound(
+                            ComputedNames.bound(written, request, client), request, client);
+            if (statement instanceof CounterCall call) {
+                return counters.execute(call, request, client);
+            } else if (statement instanceof ForwardSetval set) {
+                ArgumentEvaluator arguments =
+                        new ArgumentEvaluator(request, client, set.parameterCount());
+                return attempt(
+                        client.sessionUser(),
+                        context -> forward.outcome(set, request, arguments, context));
+            } else if (statement instanceof AccountCall call) {
                 return attempt(
                         client.sessionUser(), context -> accounts.outcome(call, request, context));
             } else if (statement instanceof ShowCounters show) {

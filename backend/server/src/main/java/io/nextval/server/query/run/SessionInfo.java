@@ -2,7 +2,6 @@ package io.nextval.server.query.run;
 
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
-
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -29,8 +28,13 @@ public record SessionInfo(String schema, String user, String database, Actor act
 
     /** The same session in the time zone that a client names. */
     public SessionInfo in(String timeZone) throws SqlException {
+        return new SessionInfo(schema, user, database, actor, zone(timeZone));
+    }
+
+    /** Returns the time zone that a client names. */
+    public static ZoneId zone(String timeZone) throws SqlException {
         try {
-            return new SessionInfo(schema, user, database, actor, ZoneId.of(timeZone));
+            return ZoneId.of(timeZone);
         } catch (DateTimeException e) {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE,

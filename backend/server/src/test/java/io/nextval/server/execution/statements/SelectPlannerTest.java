@@ -18,15 +18,13 @@ import io.nextval.wire.program.ColumnSource.SetTo;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
-
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.util.List;
-import java.util.Map;
 
 @Timeout(60)
 class SelectPlannerTest {
@@ -113,8 +111,24 @@ class SelectPlannerTest {
     }
 
     @Test
-    void refusesACastOfACast() {
-        assertThat(Planned.refused("SELECT nextval('a')::int::text").sqlState()).isEqualTo("0AX00");
+    void computesColumnsFromTheInputsOfTheRow() throws SqlException {
+        Program program = Planned.program("SELECT nextval('a')::int, nextval('b') + ?");
+        ColumnSource parameter =
+                new ColumnSource.Call("parameter", "int8", List.of(new Argument(1)));
+        assertThat(program.rows().inputs()).containsExactly(new NextOf(0), new NextOf(1));
+        assertThat(sources(program))
+                .containsExactly(
+                        new ColumnSource.Call("cast", "int4", List.of(new ColumnSource.Input(0))),
+                        new ColumnSource.Call(
+                                "+", "int8", List.of(new ColumnSource.Input(1), parameter)));
+        assertThat(program.parameterTypes()).containsExactly("int8");
+    }
+
+    @Test
+    void plansAFunctionInFromAndAConstantNameAsAPlainDraw() throws SqlException {
+        Program plain = Planned.program("SELECT nextval('ab')");
+        assertThat(Planned.program("SELECT * FROM nextval('ab')")).isEqualTo(plain);
+        assertThat(Planned.program("SELECT nextval('a' || 'b')")).isEqualTo(plain);
     }
 
     @Test
