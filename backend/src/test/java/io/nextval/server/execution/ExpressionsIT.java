@@ -175,6 +175,13 @@ final class ExpressionsIT {
     }
 
     @Test
+    void explainShowsTheSequenceOfAComputedName() throws SQLException {
+        assertThat(row("EXPLAIN SELECT 'x' || nextval('un' || 'touched')"))
+                .startsWith("Sequence public.untouched");
+        assertUntouched();
+    }
+
+    @Test
     void rowsKeepTheParametersOfTheirExecution() throws SQLException {
         run("CREATE SEQUENCE lazy");
         try (PreparedStatement statement =

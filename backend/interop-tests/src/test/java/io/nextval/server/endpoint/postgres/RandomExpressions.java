@@ -42,7 +42,11 @@ final class RandomExpressions {
     String query() {
         inSeries = random.nextInt(3) == 0;
         String series =
-                " FROM generate_series(" + random.nextInt(3) + ", " + random.nextInt(5) + ") AS g";
+                " FROM generate_series("
+                        + random.nextInt(3)
+                        + ", "
+                        + random.nextInt(2, 6)
+                        + ") AS g";
         if (!inSeries) {
             return "SELECT "
                     + drawing()

@@ -53,9 +53,9 @@ public final class ArgumentEvaluator {
     }
 
     /** Returns the value of a function's argument; see {@link ExpressionTyper#argument}. */
-    public @Nullable Object argument(Expression expression, String type, String function)
+    public @Nullable Object argument(Expression expression, String type, String what)
             throws SqlException {
-        return value(typer().argument(expression, type, function));
+        return value(typer().argument(expression, type, what));
     }
 
     /** Returns the sequence that a computed name stands for; throws 22004 for NULL. */

@@ -20,34 +20,36 @@ import java.util.List;
  * executed. Stateless.
  */
 public final class ComputedArguments {
+    private static final String NUMBER = "a number of a sequence";
+
     private ComputedArguments() {}
 
     /** Checks the arguments' types, and sets those of their parameters. */
     public static void type(AccountCall call, String[] parameterTypes) throws SqlException {
         for (Expression number : call.numbers()) {
-            type(number, "int8", call.function().word(), parameterTypes);
+            type(number, "int8", NUMBER, parameterTypes);
         }
         if (call.reason() != null) {
             ColumnSource unused =
                     ExpressionTyper.ofArguments(parameterTypes).cast(call.reason(), "text");
         }
-        type(call.named(), call.function().word(), parameterTypes);
+        type(call.named(), parameterTypes);
     }
 
     /** Checks the arguments' types, and sets those of their parameters. */
     public static void type(CounterCall call, String[] parameterTypes) throws SqlException {
         if (!call.values().isEmpty()) {
-            type(call.values().get(0), "int8", call.function().word(), parameterTypes);
+            type(call.values().get(0), "int8", NUMBER, parameterTypes);
         }
-        type(call.named(), call.function().word(), parameterTypes);
+        type(call.named(), parameterTypes);
     }
 
-    private static void type(List<NamedArgument> named, String function, String[] parameterTypes)
+    private static void type(List<NamedArgument> named, String[] parameterTypes)
             throws SqlException {
         CounterArguments.type(named, parameterTypes);
         for (NamedArgument argument : named) {
             if (argument.name() == NamedArgument.Name.ON_DATE) {
-                type(argument.value(), TypeNames.DATE, function, parameterTypes);
+                type(argument.value(), TypeNames.DATE, argument.name().word(), parameterTypes);
                 continue;
             } else if (NamedArgument.find(named, NamedArgument.Name.KEY) != null) {
                 // A key belongs to its series.
@@ -58,14 +60,13 @@ public final class ComputedArguments {
         }
     }
 
-    private static void type(
-            Expression argument, String type, String function, String[] parameterTypes)
+    private static void type(Expression argument, String type, String what, String[] parameterTypes)
             throws SqlException {
         if (isComputed(argument)) {
             List<ColumnSource> unused =
                     Typed.nodes(
                             ExpressionTyper.ofArguments(parameterTypes)
-                                    .argument(argument, type, function));
+                                    .argument(argument, type, what));
         }
     }
 
@@ -75,7 +76,6 @@ public final class ComputedArguments {
         if (statement instanceof AccountCall call) {
             ArgumentEvaluator values =
                     new ArgumentEvaluator(request, client, call.parameterCount());
-            String function = call.function().word();
             Expression reason = call.reason();
             if (reason != null && isComputed(reason)) {
                 reason = new Expression.Literal(values.value(reason, "text"), "text");
@@ -84,42 +84,39 @@ public final class ComputedArguments {
                     call.function(),
                     call.label(),
                     call.sequence(),
-                    numbers(call.numbers(), function, values),
+                    numbers(call.numbers(), values),
                     reason,
-                    named(call.named(), function, values),
+                    named(call.named(), values),
                     call.parameterCount());
         } else if (statement instanceof CounterCall call) {
             ArgumentEvaluator values =
                     new ArgumentEvaluator(request, client, call.parameterCount());
-            String function = call.function().word();
             return new CounterCall(
                     call.function(),
                     call.label(),
                     call.sequence(),
-                    numbers(call.values(), function, values),
-                    named(call.named(), function, values),
+                    numbers(call.values(), values),
+                    named(call.named(), values),
                     call.around(),
                     call.parameterCount());
         }
         return statement;
     }
 
-    private static List<Expression> numbers(
-            List<Expression> numbers, String function, ArgumentEvaluator values)
+    private static List<Expression> numbers(List<Expression> numbers, ArgumentEvaluator values)
             throws SqlException {
         List<Expression> bound = new ArrayList<>();
         for (Expression number : numbers) {
             bound.add(
                     isComputed(number)
                             ? new Expression.Literal(
-                                    values.argument(number, "int8", function), "int8")
+                                    values.argument(number, "int8", NUMBER), "int8")
                             : number);
         }
         return bound;
     }
 
-    private static List<NamedArgument> named(
-            List<NamedArgument> named, String function, ArgumentEvaluator values)
+    private static List<NamedArgument> named(List<NamedArgument> named, ArgumentEvaluator values)
             throws SqlException {
         List<NamedArgument> bound = new ArrayList<>();
         for (NamedArgument argument : named) {
@@ -127,7 +124,7 @@ public final class ComputedArguments {
             if (argument.name() != NamedArgument.Name.ON_DATE) {
                 value = IdempotencyKeys.evaluated(value, values);
             } else if (isComputed(value)) {
-                Object date = values.argument(value, TypeNames.DATE, function);
+                Object date = values.argument(value, TypeNames.DATE, argument.name().word());
                 value = new Expression.Literal(date == null ? null : date.toString(), "text");
             }
             bound.add(new NamedArgument(argument.name(), value));

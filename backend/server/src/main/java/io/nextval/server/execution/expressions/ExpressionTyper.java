@@ -89,16 +89,17 @@ public final class ExpressionTyper {
     /**
      * Types the argument of a function.
      *
+     * @param what names the argument in errors
      * @throws SqlException 42883 unless it has the type or an implicit cast to it
      */
-    public ColumnSource argument(Expression expression, String type, String function)
+    public ColumnSource argument(Expression expression, String type, String what)
             throws SqlException {
         Typed typed = type(expression);
         if (!Coercions.isImplicit(typed, type)) {
             String wanted = TypeNames.displayName(type);
             throw Errors.error(
                     SqlState.UNDEFINED_FUNCTION,
-                    "function " + function + " takes " + wanted + ", not " + typed.displayName(),
+                    what + " must be of type " + wanted + ", not " + typed.displayName(),
                     "cast the argument to " + wanted,
                     0);
         }

@@ -134,7 +134,8 @@ final class ComputedColumns {
             return new ColumnSource.CurrentOf(sequences.indexOf(current.sequence()));
         } else if (call instanceof Expression.SetValue set) {
             int sequence = sequences.indexOf(set.sequence());
-            ColumnSource value = counted(typer.argument(set.value(), "int8", "setval"));
+            ColumnSource value =
+                    counted(typer.argument(set.value(), "int8", "the value of setval"));
             if (reads(value, sequence)) {
                 throw Errors.error(
                         SqlState.FEATURE_NOT_SUPPORTED,
@@ -144,7 +145,9 @@ final class ComputedColumns {
                         0);
             }
             return new ColumnSource.SetTo(
-                    sequence, value, counted(typer.argument(set.called(), "bool", "setval")));
+                    sequence,
+                    value,
+                    counted(typer.argument(set.called(), "bool", "the third argument of setval")));
         }
         return new ColumnSource.Last();
     }

@@ -14,6 +14,7 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
+import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
@@ -55,6 +56,11 @@ final class ComputedNames {
     /** Returns the statement with the names that a request's parameters give. */
     static Statement bound(Statement statement, Execute request, ClientInfo client)
             throws SqlException {
+        if (statement instanceof Explain explain
+                && explain.statement() instanceof Select select
+                && select.parameterCount() == 0) {
+            return new Explain(bound(select, request, client));
+        }
         Map<SequenceReference, SequenceReference> plain = new HashMap<>();
         for (SequenceReference.Computed computed : in(statement)) {
             plain.put(

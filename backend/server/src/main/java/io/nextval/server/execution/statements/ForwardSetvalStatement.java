@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * not cycle. Any other is refused.
  */
 final class ForwardSetvalStatement {
-    private static final String FUNCTION = "setval";
+    private static final String VALUE = "the value of setval";
 
     private final ClusterView view;
 
@@ -60,10 +60,10 @@ final class ForwardSetvalStatement {
         String[] types = new String[set.parameterCount()];
         Arrays.fill(types, "text");
         ExpressionTyper typer = ExpressionTyper.ofArguments(types);
-        ColumnSource unused = typer.argument(set.value(), "int8", FUNCTION);
+        ColumnSource unused = typer.argument(set.value(), "int8", VALUE);
         Expression bound = set.bound();
         if (bound != null) {
-            unused = typer.argument(bound, "int8", FUNCTION);
+            unused = typer.argument(bound, "int8", VALUE);
         }
         String schema = schemas.of(set.sequence(), sessionSchema, Schemas.Use.FUNCTION).name();
         return new Program(
@@ -90,9 +90,9 @@ final class ForwardSetvalStatement {
             throw Errors.error(
                     SqlState.PROTOCOL_VIOLATION, "a command requires a request id", "", 0);
         }
-        Long value = (Long) arguments.argument(set.value(), "int8", FUNCTION);
+        Long value = (Long) arguments.argument(set.value(), "int8", VALUE);
         Expression bound = set.bound();
-        if (bound != null && !Objects.equals(value, arguments.argument(bound, "int8", FUNCTION))) {
+        if (bound != null && !Objects.equals(value, arguments.argument(bound, "int8", VALUE))) {
             throw refused("setval with another value than that of its condition");
         }
         String schema =
@@ -148,7 +148,7 @@ final class ForwardSetvalStatement {
             }
             long target = value != null && ahead ? value : info.lastValue();
             AdvanceCommand command =
-                    new AdvanceCommand(ticket, info.schema(), info.name(), target, FUNCTION);
+                    new AdvanceCommand(ticket, info.schema(), info.name(), target, "setval");
             return new StatementRouter.Shown(
                     new StatementRouter.Proposed(
                             group, CommandPlanner.by(actor, command), AnswerMessages.NONE),
