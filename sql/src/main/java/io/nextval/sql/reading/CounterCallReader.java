@@ -117,12 +117,8 @@ final class CounterCallReader {
                         ? expressions.integer(positional.get(1), "the value of setval")
                         : null;
         Expression called =
-                count == 3 ? expressions.read(positional.get(2)) : Expression.Literal.TRUE;
-        boolean isFlag =
-                called instanceof Expression.Parameter
-                        || (called instanceof Expression.Literal flag
-                                && flag.value() instanceof Boolean);
-        if (value == null || !isFlag) {
+                count == 3 ? expressions.bool(positional.get(2)) : Expression.Literal.TRUE;
+        if (value == null || called == null) {
             throw wrong(CounterCall.Function.SETVAL, position);
         }
         return List.of(value, called);

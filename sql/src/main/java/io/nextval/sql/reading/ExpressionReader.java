@@ -188,6 +188,11 @@ final class ExpressionReader {
         return functions.number(node);
     }
 
+    /** Returns a boolean that is written out, or a parameter; null for anything else. */
+    @Nullable Expression bool(SqlNode node) throws SqlException {
+        return functions.bool(node);
+    }
+
     /** Returns the sequence that an argument of a function names, or fails with these words. */
     SequenceReference sequence(SqlNode argument, String message, String hint) throws SqlException {
         return functions.sequence(argument, message, hint);

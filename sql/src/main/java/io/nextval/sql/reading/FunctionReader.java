@@ -170,7 +170,8 @@ final class FunctionReader {
         return value instanceof Expression.Parameter ? value : null;
     }
 
-    private @Nullable Expression bool(SqlNode argument) throws SqlException {
+    /** Returns a boolean that is written out, or a parameter; null for anything else. */
+    @Nullable Expression bool(SqlNode argument) throws SqlException {
         Expression value = withoutCasts(argument);
         if (value instanceof Expression.Literal literal) {
             Object flag = literal.value();

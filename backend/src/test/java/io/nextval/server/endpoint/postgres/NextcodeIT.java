@@ -116,7 +116,14 @@ final class NextcodeIT {
         long series = Math.abs((long) mode.hashCode());
         String counter = ", series => ?, on_date => ?)";
         try (Connection c = connect(mode)) {
-            assertThat(value(c, "SELECT setval('inv', ?, false" + counter, 10L, series, FIRST_DAY))
+            assertThat(
+                            value(
+                                    c,
+                                    "SELECT setval('inv', ?, ?" + counter,
+                                    10L,
+                                    false,
+                                    series,
+                                    FIRST_DAY))
                     .isEqualTo(10L);
             assertThat(value(c, "SELECT peekcode('inv'" + counter, series, FIRST_DAY))
                     .isEqualTo("26-27/0401/010");

@@ -24,7 +24,7 @@ public final class GoldenRunner {
                     .resolve("src/test/resources/io/nextval/server/golden");
 
     /** In the notice that tells of a sequence that was dropped before. */
-    private static final String DROPPED = "one of this name that was dropped";
+    private static final String DROPPED = "but a dropped sequence of this name";
 
     private static final Set<String> KEPT_SCHEMAS =
             Set.of("public", "information_schema", "nextval", "pg_catalog", "pg_toast");
