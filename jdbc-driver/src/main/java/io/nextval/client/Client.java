@@ -18,6 +18,9 @@ import io.nextval.wire.Retry;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramKind;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -26,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** One cluster, as all connections of the JVM share it; got from {@link Clients}. Any thread. */
 public final class Client {

@@ -4,8 +4,10 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Ticket;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** Runs a command as text at the leader of the group that owns its slot. */
 record CommandRequest(

@@ -6,9 +6,11 @@ import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** A SQL text, what it means, and the sequences it works with, in the program's order. */
 public final class PreparedProgram {

@@ -6,9 +6,11 @@ import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionAction;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a SQL text means, with all that is needed to run it as its kind says. {@code tag} names the

@@ -2,12 +2,14 @@ package io.nextval.sql;
 
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The values of the named arguments that select a counter. Stateless. */
 public final class CounterArguments {

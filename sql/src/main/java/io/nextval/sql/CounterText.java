@@ -5,6 +5,7 @@ import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.statement.ShowCounters;
+
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 

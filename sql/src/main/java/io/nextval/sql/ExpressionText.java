@@ -4,11 +4,13 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.SequenceReference;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
-import org.jspecify.annotations.Nullable;
 
 /** Writes expressions as canonical SQL, and names columns that have no alias. */
 public final class ExpressionText {

@@ -1,8 +1,9 @@
 package io.nextval.sql;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a sequence numbers documents: which counter a series and a date select, and how a number is

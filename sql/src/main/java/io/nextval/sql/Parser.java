@@ -7,9 +7,11 @@ import io.nextval.sql.reading.StatementReader;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.SourceText;
-import java.util.List;
+
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * Reads SQL. Callable from any thread; keeps nothing between calls.

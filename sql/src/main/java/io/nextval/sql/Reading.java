@@ -1,8 +1,10 @@
 package io.nextval.sql;
 
 import io.nextval.sql.statement.Statement;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * A statement, and what its reader should know of how it was understood.

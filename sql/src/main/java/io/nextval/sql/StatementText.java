@@ -38,9 +38,11 @@ import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.ShowVariable;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.StringJoiner;
-import org.jspecify.annotations.Nullable;
 
 /** Writes statements as canonical SQL, which parses back to an equal statement. */
 public final class StatementText {

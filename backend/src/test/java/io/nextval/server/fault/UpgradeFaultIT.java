@@ -16,6 +16,13 @@ import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 import io.nextval.testkit.history.SequenceRule;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -23,11 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Nodes of each released version become nodes of this one while callers draw numbers. {@code

@@ -10,12 +10,14 @@ import io.nextval.jdbc.rows.ListedRows;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Warnings;
 import io.nextval.wire.Result;
+
+import org.jspecify.annotations.Nullable;
+
 import java.lang.invoke.VarHandle;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a statement's batch, step by step. For the statement's thread; only {@link

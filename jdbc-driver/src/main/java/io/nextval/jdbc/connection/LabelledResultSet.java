@@ -1,5 +1,7 @@
 package io.nextval.jdbc.connection;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -10,7 +12,6 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The getters by label, which are those of the label's column. */
 abstract class LabelledResultSet extends UnsupportedResultSet {

@@ -4,6 +4,9 @@ import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
 import io.nextval.wire.program.NameArgument;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -12,7 +15,6 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One SQL text with its parameters; its program is asked for at first use and then kept. A text

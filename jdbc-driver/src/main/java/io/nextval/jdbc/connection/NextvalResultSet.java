@@ -11,6 +11,9 @@ import io.nextval.jdbc.values.Wrappers;
 import io.nextval.wire.ValueText;
 import io.nextval.wire.WireLimits;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -35,7 +38,6 @@ import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Rows, read forward; all values are there already or are computed when asked for. */
 public final class NextvalResultSet extends LabelledResultSet {

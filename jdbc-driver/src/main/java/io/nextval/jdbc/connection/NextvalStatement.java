@@ -3,6 +3,7 @@ package io.nextval.jdbc.connection;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
+
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;

@@ -17,11 +17,13 @@ import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.SessionAction;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Runs programs for a statement, which gets their results. */
 final class ProgramRunner {

@@ -18,6 +18,9 @@ import io.nextval.wire.Retry;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,7 +28,6 @@ import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** What statements and prepared statements share: running programs, and what these give. */
 abstract class StatementBase extends StatementSettings {

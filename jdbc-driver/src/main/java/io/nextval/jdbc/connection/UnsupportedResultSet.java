@@ -1,6 +1,7 @@
 package io.nextval.jdbc.connection;
 
 import io.nextval.jdbc.values.Errors;
+
 import java.io.InputStream;
 import java.net.URL;
 import java.sql.Blob;

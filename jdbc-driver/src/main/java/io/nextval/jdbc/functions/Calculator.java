@@ -17,11 +17,13 @@ import io.nextval.wire.WireLimits;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ColumnSource.Call;
 import io.nextval.wire.program.ColumnSource.Constant;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates the expressions of a compiled plan, which the server has typed. For one thread; throws

@@ -4,9 +4,11 @@ import io.nextval.jdbc.functions.value.ArrayTexts;
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.jdbc.functions.value.ValueOrder;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The state of one aggregate: {@code min}, {@code max}, {@code count} or {@code array_agg}. */
 final class Accumulator {

@@ -5,9 +5,11 @@ import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.jdbc.values.Errors;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rows whose columns are expressions over granted numbers. A row is computed when it is read, so

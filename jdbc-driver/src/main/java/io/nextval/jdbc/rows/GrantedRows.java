@@ -12,10 +12,12 @@ import io.nextval.wire.SequenceRef;
 import io.nextval.wire.Wrap;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rows computed from one grant for each sequence, however many they are. A sequence that is drawn

@@ -7,12 +7,14 @@ import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ColumnSource.Constant;
 import io.nextval.wire.program.ProgramColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of a computed program in one execution. It is created before the draw, and evaluates

@@ -1,7 +1,8 @@
 package io.nextval.jdbc.rows;
 
-import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
 
 /** The rows of a result, numbered from 0 and read in order. */
 public sealed interface Rows

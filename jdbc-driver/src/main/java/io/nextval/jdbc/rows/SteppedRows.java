@@ -7,9 +7,11 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rows of which a column depends on what was drawn or set before. They come about in pieces as they

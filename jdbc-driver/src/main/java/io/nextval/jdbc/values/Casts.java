@@ -3,11 +3,13 @@ package io.nextval.jdbc.values;
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.ValueText;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Casts parameters and the columns of compiled plans, with {@link ValueCasts} and JDBC's

@@ -1,6 +1,7 @@
 package io.nextval.jdbc.values;
 
 import io.nextval.wire.IntervalValue;
+
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;

@@ -4,6 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
+
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLClientInfoException;

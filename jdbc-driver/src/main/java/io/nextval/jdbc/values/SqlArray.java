@@ -2,6 +2,9 @@ package io.nextval.jdbc.values;
 
 import io.nextval.jdbc.functions.value.ArrayTexts;
 import io.nextval.jdbc.functions.value.ValueCasts;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -9,7 +12,6 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The value of an {@code array_agg} column: integers, numerics or strings. Immutable. */
 final class SqlArray implements Array {

@@ -9,6 +9,7 @@ import io.nextval.wire.program.Bound;
 import io.nextval.wire.program.PlanColumn;
 import io.nextval.wire.program.PlanKind;
 import io.nextval.wire.program.RowSource;
+
 import java.util.List;
 
 /** The fields of a {@link Plan}, which may refer to each other and are checked for that. */

@@ -11,6 +11,7 @@ import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionAction;
 import io.nextval.wire.program.SessionActionKind;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,8 @@
 package io.nextval.wire.program;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * Where a column's value of a row comes from. Sequences are indexes into the program's list,

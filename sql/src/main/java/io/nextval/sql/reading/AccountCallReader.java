@@ -8,11 +8,13 @@ import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AccountCall.Function;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.text.SourceText;
-import java.util.ArrayList;
-import java.util.List;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Finds the SELECT of nothing but a function of accounts in a tree. */
 final class AccountCallReader {

@@ -8,10 +8,12 @@ import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.text.SourceText;
-import java.util.List;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** Reads a SELECT of nextcode or peekcode, or of a sequence function with named arguments. */
 final class CounterCallReader {

@@ -9,9 +9,11 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.Statement;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the forms of ALTER SEQUENCE that concern its counters, after the sequence's name. */
 final class CountersReader {

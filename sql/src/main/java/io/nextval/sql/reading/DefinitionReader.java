@@ -23,6 +23,7 @@ import io.nextval.sql.statement.SessionAction;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
 import io.nextval.sql.text.Token;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -8,10 +8,7 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.text.SourceText;
-import java.math.BigDecimal;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Set;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlFunction;
@@ -22,6 +19,11 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.util.NlsString;
 import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Reads sequence functions, constants, parameters and casts. A reader of <em>computed</em>

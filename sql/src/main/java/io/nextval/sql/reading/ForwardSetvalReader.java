@@ -7,8 +7,7 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.text.SourceText;
-import java.util.List;
-import java.util.Set;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -18,6 +17,9 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
 
 /** Reads the statements in which {@code setval} depends on a table: see {@link ForwardSetval}. */
 final class ForwardSetvalReader {

@@ -8,13 +8,15 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.text.PostgresWords;
 import io.nextval.sql.text.SourceText;
-import java.util.Set;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
+import java.util.Set;
 
 /** Reads the functions that are served: those of sequences and those of the session. */
 final class FunctionReader {

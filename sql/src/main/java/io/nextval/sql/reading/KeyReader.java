@@ -5,8 +5,7 @@ import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.text.SourceText;
-import java.util.List;
-import java.util.Set;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -14,6 +13,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUnknownLiteral;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
 
 /** Reads the key of {@code number_for}: an expression, with the casts that type it. */
 final class KeyReader {

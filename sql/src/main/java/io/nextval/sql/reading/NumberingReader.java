@@ -6,9 +6,11 @@ import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the options of a sequence that set its series, periods and format. */
 final class NumberingReader {

@@ -10,11 +10,13 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the options of CREATE and ALTER SEQUENCE, in any order, each at most once, in PostgreSQL's

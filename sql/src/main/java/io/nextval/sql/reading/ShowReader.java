@@ -10,8 +10,10 @@ import io.nextval.sql.statement.ShowKeys;
 import io.nextval.sql.statement.ShowVariable;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.Token;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** Reads SHOW and DESCRIBE, after their first word. */
 final class ShowReader {

@@ -2,7 +2,7 @@ package io.nextval.sql.reading;
 
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlException;
-import java.util.function.BiPredicate;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -11,6 +11,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.BiPredicate;
 
 /**
  * A call of a function that the server executes, which must be the only expression of its SELECT.

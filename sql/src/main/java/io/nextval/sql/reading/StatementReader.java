@@ -17,12 +17,14 @@ import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.SourceText;
 import io.nextval.sql.text.Token;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /**
  * Reads one statement. Its first word decides: commands are read here word by word, queries by the

@@ -1,8 +1,9 @@
 package io.nextval.sql.statement;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code SELECT settle('s', 17)} and its like: what a sequence's accounts are told or asked.

@@ -1,6 +1,7 @@
 package io.nextval.sql.statement;
 
 import io.nextval.sql.QualifiedName;
+
 import java.util.List;
 
 /** {@code ALTER SEQUENCE name ADVANCE COUNTERS (series, date, value [, is_called]), …}. */

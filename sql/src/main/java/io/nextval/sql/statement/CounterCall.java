@@ -1,8 +1,9 @@
 package io.nextval.sql.statement;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code SELECT nextcode('s', series => 'acme', on_date => '2026-03-31')} and its like: a call that

@@ -1,10 +1,11 @@
 package io.nextval.sql.statement;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** A value in a statement: a sequence function, a constant, a parameter, or a call over these. */
 public sealed interface Expression {

@@ -1,6 +1,7 @@
 package io.nextval.sql.statement;
 
 import io.nextval.sql.QualifiedName;
+
 import org.jspecify.annotations.Nullable;
 
 /**

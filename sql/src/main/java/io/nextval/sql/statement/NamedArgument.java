@@ -1,8 +1,9 @@
 package io.nextval.sql.statement;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An argument that is passed by name, as in {@code series => 'acme'}.

@@ -6,13 +6,15 @@ import io.nextval.server.cli.recovery.RecoveryReport;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.config.StartupException;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code nextval recover}: rebuilds a single-node cluster from the surviving data directories. */
 @Command(

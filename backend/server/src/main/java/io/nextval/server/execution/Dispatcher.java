@@ -41,14 +41,16 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Register;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.SetValue;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends each request where it is answered: numbers straight to the proposer of their group, from

@@ -16,6 +16,7 @@ import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.SequenceInfo;
+
 import org.jspecify.annotations.Nullable;
 
 /**

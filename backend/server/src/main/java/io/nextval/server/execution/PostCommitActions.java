@@ -13,10 +13,12 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Failure;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The work between applying a command and answering its client: waiting for a transaction, a

@@ -21,6 +21,9 @@ import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +36,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs queries over the system views on its own thread pool. Thread-safe. Accepts Query, Show and

@@ -16,11 +16,13 @@ import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A SELECT that touches no sequence and no view, such as {@code SELECT 1}. Stateless. */
 final class ConstantSelect {

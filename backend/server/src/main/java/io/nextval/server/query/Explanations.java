@@ -12,11 +12,13 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.program.ResultColumn;
+
+import org.apache.calcite.plan.RelOptUtil;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.plan.RelOptUtil;
 
 /** The lines of EXPLAIN. Stateless. */
 final class Explanations {

@@ -18,15 +18,17 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Query;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.LongSupplier;
+
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** The plans made last, by the session's schema and the query's text. Any thread. */
 final class PlanCache {

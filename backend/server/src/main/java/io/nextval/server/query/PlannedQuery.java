@@ -14,13 +14,15 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.program.ResultColumn;
+
+import org.apache.calcite.rel.type.RelDataType;
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.calcite.rel.type.RelDataType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A query that is ready to run, any number of times and on several threads at once.

@@ -31,6 +31,10 @@ import io.nextval.sql.statement.Query;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
+
+import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -45,8 +49,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.apache.calcite.sql.parser.SqlParserPos;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans and runs queries for {@link CatalogQueries}. The plan determines which data is needed, the

@@ -5,12 +5,14 @@ import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** What a statement gives, as text that a person can read. */
 final class QueryTranscript {

@@ -3,6 +3,7 @@ package io.nextval.server.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Sql;
+
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
+
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;

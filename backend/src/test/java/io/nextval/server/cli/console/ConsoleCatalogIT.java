@@ -4,6 +4,7 @@ import static io.nextval.server.cli.console.TypedConsole.CTRL_D;
 import static io.nextval.server.cli.console.TypedConsole.PROMPT;
 
 import io.nextval.server.cli.connect.Target;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -4,6 +4,7 @@ import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.SequenceRule;
+
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;

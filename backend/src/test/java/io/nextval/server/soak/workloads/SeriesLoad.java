@@ -9,6 +9,9 @@ import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.Range;
 import io.nextval.testkit.history.SequenceRule;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.util.List;
@@ -16,7 +19,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Formatted numbers from several series and years, with and without keys. The history has each

@@ -3,6 +3,7 @@ package io.nextval.server.command;
 import io.nextval.sql.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -6,6 +6,7 @@ import io.nextval.sql.statement.AlterSequenceQuota;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import java.util.List;
 
 /**

@@ -10,6 +10,7 @@ import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import org.jspecify.annotations.Nullable;
 
 /**

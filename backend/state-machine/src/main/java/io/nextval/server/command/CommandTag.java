@@ -1,8 +1,10 @@
 package io.nextval.server.command;
 
 import io.nextval.wire.codec.ByteReader;
-import java.util.function.Function;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Function;
 
 /**
  * The first byte of each command in a log entry, with the method that reads the rest. A number is

@@ -5,6 +5,7 @@ import static io.nextval.server.command.CommandFields.readDatabase;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import org.jspecify.annotations.Nullable;
 
 /**

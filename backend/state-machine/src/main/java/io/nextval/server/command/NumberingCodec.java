@@ -5,6 +5,7 @@ import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import java.util.List;
 import java.util.Objects;
 

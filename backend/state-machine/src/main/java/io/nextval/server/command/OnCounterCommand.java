@@ -3,6 +3,7 @@ package io.nextval.server.command;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,10 @@ package io.nextval.server.state;
 import io.nextval.server.command.Finding;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Wrap;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** What the state says to one command. Immutable. */
 public sealed interface Answer {

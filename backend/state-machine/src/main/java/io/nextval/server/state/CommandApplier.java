@@ -69,6 +69,7 @@ import io.nextval.server.state.sequences.KeyCommands;
 import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
+
 import java.util.List;
 
 /**

@@ -34,13 +34,15 @@ import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of one group: a pure function of the entries that were applied to it. Used

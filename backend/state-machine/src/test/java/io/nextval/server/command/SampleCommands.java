@@ -12,10 +12,12 @@ import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** One or two of every command, with values at the edges of what they can have. */
 final class SampleCommands {

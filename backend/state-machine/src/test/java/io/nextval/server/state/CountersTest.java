@@ -2,8 +2,10 @@ package io.nextval.server.state;
 
 import static io.nextval.server.state.Requests.one;
 import static io.nextval.server.state.Requests.sqlStateOf;
-import static java.util.Objects.requireNonNull;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
 
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AlterCountersCommand;
@@ -32,6 +34,12 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.wire.Ticket;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.ByteArrayOutputStream;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -39,10 +47,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The counters of series and periods in the replicated state. */
 @Timeout(60)

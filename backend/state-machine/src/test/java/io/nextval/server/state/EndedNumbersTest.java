@@ -10,6 +10,7 @@ import static io.nextval.server.state.Requests.one;
 import static io.nextval.server.state.Requests.plain;
 import static io.nextval.server.state.Requests.readyGroup;
 import static io.nextval.server.state.Requests.sqlStateOf;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.AlterSequenceCommand;
@@ -24,10 +25,12 @@ import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.wire.Ticket;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
 
 /** A sequence that keeps accounts is told what became of its numbers. */
 @Timeout(60)

@@ -18,6 +18,7 @@ import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+
 import java.time.LocalDate;
 import java.util.List;
 

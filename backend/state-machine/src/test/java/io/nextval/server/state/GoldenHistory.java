@@ -21,6 +21,7 @@ import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
+
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;

@@ -2,6 +2,9 @@ package io.nextval.jdbc.functions.time;
 
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,7 +13,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
-import org.jspecify.annotations.Nullable;
 
 /** {@code extract} and {@code date_part}; the results have the digits that PostgreSQL gives. */
 final class Extraction {

@@ -3,6 +3,7 @@ package io.nextval.jdbc.functions.time;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.EnumSet;

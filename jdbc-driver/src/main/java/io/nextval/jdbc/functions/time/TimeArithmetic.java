@@ -2,6 +2,7 @@ package io.nextval.jdbc.functions.time;
 
 import io.nextval.jdbc.functions.value.Arithmetic;
 import io.nextval.wire.IntervalValue;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

@@ -4,6 +4,9 @@ import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.wire.IntervalValue;
 import io.nextval.wire.ValueText;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -11,7 +14,6 @@ import java.time.LocalDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
-import org.jspecify.annotations.Nullable;
 
 /** Casts in a session's time zone. Those without a date or an interval go to {@link ValueCasts}. */
 public final class TimeCasts {

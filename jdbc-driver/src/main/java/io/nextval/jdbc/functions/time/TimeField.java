@@ -1,10 +1,12 @@
 package io.nextval.jdbc.functions.time;
 
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The units of intervals and {@code date_trunc}, and the fields of {@code extract}. */
 enum TimeField {

@@ -3,6 +3,9 @@ package io.nextval.jdbc.functions.time;
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -16,7 +19,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code to_char} of a timestamp or an interval, with PostgreSQL's patterns and English names. What

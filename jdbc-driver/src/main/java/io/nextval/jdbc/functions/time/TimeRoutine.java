@@ -3,12 +3,14 @@ package io.nextval.jdbc.functions.time;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An operator or function of dates, for one list of argument types.

@@ -2,6 +2,7 @@ package io.nextval.jdbc.functions.time;
 
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.wire.IntervalValue;
+
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -2,6 +2,9 @@ package io.nextval.jdbc.functions.time;
 
 import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -12,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Time zones by the names that PostgreSQL has for them. */
 public final class Zones {

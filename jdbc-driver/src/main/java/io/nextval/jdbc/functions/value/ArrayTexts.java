@@ -1,8 +1,9 @@
 package io.nextval.jdbc.functions.value;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Arrays, which are texts here, as PostgreSQL writes them: <code>{a,"b c",NULL}</code>. */
 public final class ArrayTexts {

@@ -1,8 +1,9 @@
 package io.nextval.jdbc.functions.value;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Texts as they are written in SQL: {@code quote_literal} and its like, and {@code format}. */
 public final class Quoting {

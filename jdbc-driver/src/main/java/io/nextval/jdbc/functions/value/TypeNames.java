@@ -1,12 +1,14 @@
 package io.nextval.jdbc.functions.value;
 
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's short names of types, such as {@code int8}. Stateless. */
 public final class TypeNames {

@@ -1,13 +1,15 @@
 package io.nextval.jdbc.functions.value;
 
 import io.nextval.wire.ValueText;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Casts between numbers, booleans and strings, by PostgreSQL's rules. Stateless. */
 public final class ValueCasts {

@@ -1,11 +1,13 @@
 package io.nextval.jdbc.functions.value;
 
 import io.nextval.wire.IntervalValue;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Comparator;
-import org.jspecify.annotations.Nullable;
 
 /** The order of values. Text is ordered by code points, whatever the locale. Stateless. */
 public final class ValueOrder {

@@ -11,6 +11,7 @@ import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
+
 import java.io.IOException;
 import java.io.Writer;
 import java.sql.Connection;

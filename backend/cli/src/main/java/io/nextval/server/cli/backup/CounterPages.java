@@ -5,13 +5,15 @@ import io.nextval.server.command.AccountEntry;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.ShowCounters;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the counters of one sequence from a cluster, a page at a time. Requires a superuser. */
 public final class CounterPages {

@@ -6,10 +6,12 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlLimits;
 import io.nextval.sql.statement.AdvanceCounters;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Computes where counters continue, and the statements that move them there. Stateless. */
 public final class CounterPositions {

@@ -2,6 +2,9 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The first and the last line of a dump. The last has the SHA-256 of all lines before it. A dump

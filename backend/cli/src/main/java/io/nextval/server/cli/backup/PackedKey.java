@@ -4,6 +4,7 @@ import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.PackedKeys;
 import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.KeyId;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

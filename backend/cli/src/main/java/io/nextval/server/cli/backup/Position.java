@@ -3,6 +3,7 @@ package io.nextval.server.cli.backup;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.CreateSequence;
+
 import java.math.BigInteger;
 
 /**

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.sql.SqlState;
+
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.server.query.view.CatalogView;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

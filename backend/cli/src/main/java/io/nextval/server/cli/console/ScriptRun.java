@@ -2,12 +2,14 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.importing.script.Dialect;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs statements and console commands from text. It counts them, so that a person can be told how

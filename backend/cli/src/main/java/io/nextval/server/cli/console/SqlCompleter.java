@@ -2,16 +2,18 @@ package io.nextval.server.cli.console;
 
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.wire.program.SessionVariable;
+
+import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
+import org.jline.reader.LineReader;
+import org.jline.reader.ParsedLine;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jline.reader.Candidate;
-import org.jline.reader.Completer;
-import org.jline.reader.LineReader;
-import org.jline.reader.ParsedLine;
 
 /** Completes console commands, keywords in the case that was begun, and names of sequences. */
 final class SqlCompleter implements Completer {

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.sql.QualifiedName;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;

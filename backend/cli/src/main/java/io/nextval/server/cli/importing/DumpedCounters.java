@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing;
 import io.nextval.server.cli.backup.CounterSettings;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -10,6 +10,7 @@ import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Statement;
+
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.SequenceDefinition;
+
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether an existing sequence numbers documents as that of the source does. Stateless. */

@@ -7,6 +7,7 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
+
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;

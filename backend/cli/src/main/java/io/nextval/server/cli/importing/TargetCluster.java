@@ -5,6 +5,9 @@ import io.nextval.sql.Interval;
 import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -12,7 +15,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The cluster: reads, makes and moves on the sequences of one schema. */
 final class TargetCluster {

@@ -4,11 +4,13 @@ import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlException;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of a {@link PairFile} that select a counter, and the formatted text that may stand

@@ -11,6 +11,7 @@ import io.nextval.server.state.view.CounterSummary;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

@@ -10,6 +10,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Ticket;
+
 import java.util.List;
 import java.util.UUID;
 

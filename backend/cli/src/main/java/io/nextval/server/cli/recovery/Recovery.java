@@ -10,6 +10,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.recovery;
 
 import io.nextval.server.state.view.SequenceInfo;
+
 import java.io.PrintWriter;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;

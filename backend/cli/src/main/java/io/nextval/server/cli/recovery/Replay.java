@@ -9,6 +9,7 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
+
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,13 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a cluster is. Lists are as the nodes give them: nodes by id, groups by number.

@@ -5,6 +5,7 @@ import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
+
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**

@@ -4,6 +4,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.NotableSequences;
 import io.nextval.server.state.view.SequenceList;
+
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -10,9 +10,11 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The simple and the extended query protocol: what Query, Parse, Bind, Describe, Execute and Close

@@ -18,13 +18,15 @@ import io.nextval.wire.ValueText;
 import io.nextval.wire.program.NameArgument;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What may block of a client's session: each method is called on a thread of the gateway, one at a

@@ -8,6 +8,9 @@ import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.ValueText;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The types of results, and those that clients may give parameters in, with PostgreSQL's oids and

@@ -13,9 +13,11 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.Execute;
 import io.nextval.wire.program.ColumnSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates expressions without sequence functions for one request: with its parameters, in its

@@ -6,10 +6,12 @@ import io.nextval.sql.Errors;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.program.ColumnSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's rules for casts, and the types that they give to a statement's parameters. */
 final class Coercions {

@@ -11,6 +11,7 @@ import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Execute;
 import io.nextval.wire.program.ColumnSource;
+
 import java.util.ArrayList;
 import java.util.List;
 

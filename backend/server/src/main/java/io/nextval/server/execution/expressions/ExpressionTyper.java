@@ -7,6 +7,7 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.wire.program.ColumnSource;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -5,8 +5,10 @@ import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Expression;
 import io.nextval.wire.program.ColumnSource;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * An expression around the value that a log command returns, as in {@code 'INV-' || number_for(…)}.

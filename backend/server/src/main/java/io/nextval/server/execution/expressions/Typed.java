@@ -7,6 +7,7 @@ import io.nextval.sql.SqlState;
 import io.nextval.wire.WireLimits;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
+
 import java.util.ArrayList;
 import java.util.List;
 

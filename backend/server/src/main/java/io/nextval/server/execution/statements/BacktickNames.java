@@ -24,13 +24,15 @@ import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which sequence a name in backticks means. In MariaDB {@code `ORDERS`} and {@code

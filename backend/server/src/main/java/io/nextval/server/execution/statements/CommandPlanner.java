@@ -46,6 +46,7 @@ import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 import io.nextval.wire.Ticket;
+
 import java.util.ArrayList;
 import java.util.List;
 

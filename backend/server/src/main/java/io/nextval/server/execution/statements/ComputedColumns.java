@@ -14,6 +14,7 @@ import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -25,6 +25,9 @@ import io.nextval.wire.Program;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -33,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the computed sequence names of a statement, such as {@code nextval('doc_' || ?)}, with

@@ -15,9 +15,11 @@ import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How many numbers were settled, made void or forgotten, as a row; and a notice if some were

@@ -21,6 +21,9 @@ import io.nextval.sql.statement.ShowCounters;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Result;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -29,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs {@code SHOW COUNTERS OF}, which returns one page of a sequence's counters for a dump. A page

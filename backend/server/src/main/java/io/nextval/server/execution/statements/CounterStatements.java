@@ -51,13 +51,15 @@ import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
 import io.nextval.wire.program.RowSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles and executes a {@link CounterCall}. Thread-safe; never blocks.

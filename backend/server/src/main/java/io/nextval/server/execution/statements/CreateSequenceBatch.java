@@ -20,9 +20,11 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Result;
 import io.nextval.wire.Ticket;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The statements of an {@link Execute#EACH} request, which become one {@link Task.CreateSequences}

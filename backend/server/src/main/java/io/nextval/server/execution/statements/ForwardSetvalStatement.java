@@ -31,11 +31,13 @@ import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
 import io.nextval.wire.program.RowSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Executes PostgreSQL's forward-only idioms of {@code setval} as {@code advance}. Thread-safe;

@@ -19,11 +19,13 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
 import io.nextval.wire.program.ResultColumn;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result column of {@code number_for}, for one execution.

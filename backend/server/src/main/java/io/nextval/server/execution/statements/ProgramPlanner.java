@@ -46,6 +46,7 @@ import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.ResultColumn;
 import io.nextval.wire.program.RowSource;
 import io.nextval.wire.program.SessionVariable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

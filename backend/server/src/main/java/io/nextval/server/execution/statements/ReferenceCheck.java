@@ -28,6 +28,9 @@ import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.program.ColumnSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +39,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers a select of sequences that is sent as a text. Drivers run such a select themselves, and

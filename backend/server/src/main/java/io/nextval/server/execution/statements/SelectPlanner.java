@@ -19,6 +19,7 @@ import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

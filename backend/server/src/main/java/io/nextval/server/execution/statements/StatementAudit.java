@@ -32,6 +32,7 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.Retry;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

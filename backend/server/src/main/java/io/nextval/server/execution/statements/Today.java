@@ -10,13 +10,15 @@ import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds today's date to the commands that need one. Thread-safe.

@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -14,6 +15,7 @@ import io.nextval.server.monitoring.clusterstatus.Rates;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SequenceInfo;
+
 import java.io.IOException;
 import java.util.List;
 

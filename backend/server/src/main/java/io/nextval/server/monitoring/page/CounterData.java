@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.server.command.Privileges;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
@@ -13,6 +14,7 @@ import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
+
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;

@@ -3,6 +3,7 @@ package io.nextval.server.monitoring.page;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.SequenceInfo;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

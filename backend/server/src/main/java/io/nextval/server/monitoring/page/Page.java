@@ -13,6 +13,7 @@ import io.nextval.server.query.run.Actor;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.threads.DaemonThreads;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -11,6 +12,7 @@ import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Numbering;
+
 import java.io.IOException;
 import java.time.Month;
 import java.time.format.TextStyle;

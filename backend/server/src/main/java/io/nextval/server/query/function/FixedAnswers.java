@@ -1,8 +1,10 @@
 package io.nextval.server.query.function;
 
 import io.nextval.jdbc.functions.value.ValueFunctions;
-import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Set;
 
 /**
  * Functions of PostgreSQL that answer the same whatever they are asked: sequences have no files,

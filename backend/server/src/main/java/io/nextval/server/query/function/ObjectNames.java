@@ -15,8 +15,10 @@ import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
-import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Set;
 
 /**
  * Casts between names and oids: PostgreSQL's types regclass, regnamespace, regrole and regtype,

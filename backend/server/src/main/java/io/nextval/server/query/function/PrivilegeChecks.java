@@ -13,9 +13,11 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code has_sequence_privilege} and {@code has_schema_privilege}, by PostgreSQL's rules: true if

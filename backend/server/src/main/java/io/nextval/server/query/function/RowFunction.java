@@ -8,8 +8,7 @@ import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-import java.util.Iterator;
-import java.util.List;
+
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
@@ -19,6 +18,9 @@ import org.apache.calcite.sql.type.ReturnTypes;
 import org.apache.calcite.sql.type.SqlOperandTypeChecker;
 import org.apache.calcite.sql.type.SqlReturnTypeInference;
 import org.jspecify.annotations.Nullable;
+
+import java.util.Iterator;
+import java.util.List;
 
 /** A function after FROM: {@code generate_series(1, 9)}, {@code unnest(array)}. */
 public final class RowFunction extends SqlFunction implements SqlTableFunction {

@@ -15,10 +15,12 @@ import io.nextval.server.config.ServerVersion;
 import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.value.Values;
 import io.nextval.sql.Identifier;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The functions of {@link Functions} over values; each gives NULL for a NULL but where said. */
 public final class ScalarFunctions {

@@ -3,11 +3,13 @@ package io.nextval.server.query.function;
 import io.nextval.jdbc.functions.time.TimeRoutine;
 import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.value.Types;
-import java.util.ArrayList;
-import java.util.List;
+
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** A call of a {@link TimeRoutine} in a plan. */
 public final class TimeFunction extends SqlFunction {

@@ -13,6 +13,12 @@ import io.nextval.server.query.value.Types;
 import io.nextval.server.query.value.Values;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.IntervalValue;
+
+import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -21,10 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.apache.calcite.rel.RelFieldCollation;
-import org.apache.calcite.rel.core.AggregateCall;
-import org.apache.calcite.sql.SqlKind;
-import org.jspecify.annotations.Nullable;
 
 /** GROUP BY and the aggregate functions. Groups come in the order of their first rows. */
 final class Aggregates {

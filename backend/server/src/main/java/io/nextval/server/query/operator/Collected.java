@@ -5,11 +5,13 @@ import io.nextval.jdbc.functions.time.TimeCasts;
 import io.nextval.jdbc.functions.value.ArrayTexts;
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.Budget;
+
+import org.apache.calcite.sql.SqlKind;
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.apache.calcite.sql.SqlKind;
-import org.jspecify.annotations.Nullable;
 
 /** The rows that {@code string_agg} or {@code array_agg} puts together for one group. */
 final class Collected {

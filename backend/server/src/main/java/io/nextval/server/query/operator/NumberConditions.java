@@ -6,10 +6,7 @@ import io.nextval.server.query.run.Operator.Scalar;
 import io.nextval.server.query.run.SequenceChoice;
 import io.nextval.server.query.view.CatalogView;
 import io.nextval.server.state.view.Account;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
+
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexBuilder;
@@ -21,6 +18,11 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * What a query says about the rows of {@code nextval.numbers}, so that of millions only those are

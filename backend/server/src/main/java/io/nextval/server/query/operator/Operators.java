@@ -10,6 +10,11 @@ import io.nextval.server.query.value.Values;
 import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.query.view.Relation;
 import io.nextval.sql.SqlState;
+
+import org.apache.calcite.rel.core.CorrelationId;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,9 +22,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.calcite.rel.core.CorrelationId;
-import org.apache.calcite.util.ImmutableBitSet;
-import org.jspecify.annotations.Nullable;
 
 /** The operators with one input or none, and those over sets. */
 final class Operators {

@@ -13,12 +13,7 @@ import io.nextval.server.query.view.Relation;
 import io.nextval.server.query.view.Scan;
 import io.nextval.server.query.view.SeriesRows;
 import io.nextval.server.state.SequenceName;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
-import java.util.List;
-import java.util.Set;
+
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -47,6 +42,13 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
 
 /** Makes operators of Calcite's algebra, and notes what they scan. One thread, one plan. */
 public final class PlanBuilder {

@@ -4,8 +4,10 @@ import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.server.query.value.Budget;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.sql.SqlState;
-import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Set;
 
 /**
  * Functions that find and replace by a regular expression: {@code regexp_replace}, {@code

@@ -8,9 +8,7 @@ import io.nextval.server.query.pattern.RegexFunctions;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.Query;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
+
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
@@ -30,6 +28,10 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 
 /**
  * Writes what only PostgreSQL has as what the planner understands, in place: casts to types such as

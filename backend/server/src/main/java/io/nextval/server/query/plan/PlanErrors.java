@@ -5,13 +5,15 @@ import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
+
+import org.apache.calcite.runtime.CalciteContextException;
+import org.apache.calcite.runtime.CalciteException;
+import org.apache.calcite.sql.validate.SqlValidatorException;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.calcite.runtime.CalciteContextException;
-import org.apache.calcite.runtime.CalciteException;
-import org.apache.calcite.sql.validate.SqlValidatorException;
 
 /**
  * Calcite's errors in PostgreSQL's words. A message that is not known here becomes "not supported"

@@ -8,9 +8,7 @@ import io.nextval.server.query.value.QueryLimits;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlLimits;
 import io.nextval.sql.SqlState;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
+
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.runtime.CalciteException;
@@ -39,6 +37,10 @@ import org.apache.calcite.sql.validate.SqlValidatorImpl;
 import org.apache.calcite.sql.validate.SqlValidatorNamespace;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Resolves names and types of one query by Calcite's rules, with PostgreSQL's exceptions. */
 final class QueryValidator extends SqlValidatorImpl {

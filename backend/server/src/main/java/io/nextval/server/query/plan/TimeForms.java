@@ -5,8 +5,7 @@ import io.nextval.server.query.function.Functions;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.server.query.value.Types;
 import io.nextval.sql.SqlState;
-import java.util.List;
-import java.util.Locale;
+
 import org.apache.calcite.sql.SqlAbstractDateTimeLiteral;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
@@ -22,6 +21,9 @@ import org.apache.calcite.sql.fun.SqlOverlapsOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
+
+import java.util.List;
+import java.util.Locale;
 
 /** Writes the syntax of dates as calls of functions, and refuses the types of time of day. */
 final class TimeForms {

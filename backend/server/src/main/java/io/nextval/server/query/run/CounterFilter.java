@@ -3,9 +3,11 @@ package io.nextval.server.query.run;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Which counters a query needs. One thread.

@@ -2,14 +2,16 @@ package io.nextval.server.query.run;
 
 import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.server.query.value.Budget;
+
+import org.apache.calcite.rel.core.CorrelationId;
+import org.jspecify.annotations.Nullable;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.apache.calcite.rel.core.CorrelationId;
-import org.jspecify.annotations.Nullable;
 
 /** One run of a plan: its parameters, what was read for it, what it may use. One thread. */
 public final class Execution {

@@ -6,8 +6,10 @@ import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * The data fetched for one execution of a query, shared by all of its views. {@code QueryEngine}

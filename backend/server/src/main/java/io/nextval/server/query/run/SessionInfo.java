@@ -2,6 +2,7 @@ package io.nextval.server.query.run;
 
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
+
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -7,10 +7,12 @@ import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueCasts;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
-import java.math.BigDecimal;
+
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
+
+import java.math.BigDecimal;
 
 /**
  * Adds what only catalog queries have to the casts of {@link ValueCasts} and {@link TimeCasts}:

@@ -5,6 +5,7 @@ import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
+
 import org.jspecify.annotations.Nullable;
 
 /** Carries an SQL error through Calcite's and our own call chains, which declare none. */

@@ -2,9 +2,7 @@ package io.nextval.server.query.value;
 
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.sql.SqlState;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
@@ -13,6 +11,10 @@ import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Maps between PostgreSQL's short type names, which the engine uses, and Calcite's types. */
 public final class Types {

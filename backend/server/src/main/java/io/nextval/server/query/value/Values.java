@@ -2,9 +2,11 @@ package io.nextval.server.query.value;
 
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueOrder;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /** Order and equality of values. Text is ordered by code points, whatever the locale. */
 public final class Values {

@@ -16,6 +16,9 @@ import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +29,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The rows of the relations, made from a {@link QueryData} one by one. */
 public final class CatalogRows {

@@ -1,9 +1,10 @@
 package io.nextval.server.query.view;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** The system views, each with its schema, its columns and the data that it needs. */
 public enum CatalogView {

@@ -28,6 +28,9 @@ import io.nextval.sql.statement.Privilege;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserOptions;
 import io.nextval.sql.statement.UserReference;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -35,7 +38,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code nextval dump} reads: the statements that make each user, schema and sequence again.

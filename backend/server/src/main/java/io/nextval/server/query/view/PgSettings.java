@@ -6,10 +6,12 @@ import io.nextval.server.query.run.Execution;
 import io.nextval.server.query.value.QueryException;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of {@code pg_settings}: what never changes, and tools ask for. The variables of a

@@ -9,10 +9,12 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Interval;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of {@code nextval.sequences}. There are many, and may be a hundred thousand rows, so

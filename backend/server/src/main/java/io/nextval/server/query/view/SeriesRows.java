@@ -7,9 +7,11 @@ import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
+
+import org.jspecify.annotations.Nullable;
+
 import java.time.LocalDate;
 import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of {@code nextval.series}, one for each counter, made while they are read. One run, one

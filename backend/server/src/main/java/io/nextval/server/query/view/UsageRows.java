@@ -4,8 +4,10 @@ import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.statement.AlterSequenceQuota;
-import java.util.Locale;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Locale;
 
 /**
  * The rows of {@code nextval.sequence_usage}: keys, accounts and counters, counted, and their

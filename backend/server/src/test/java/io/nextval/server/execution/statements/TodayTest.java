@@ -2,6 +2,7 @@ package io.nextval.server.execution.statements;
 
 import static io.nextval.server.state.Requests.call;
 import static io.nextval.server.state.Requests.one;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Command;
@@ -17,10 +18,12 @@ import io.nextval.sql.Days;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.CreateSequence;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import org.junit.jupiter.api.Test;
 
 /** The leader's date, at the last second of a period and the first of the next. */
 class TodayTest {

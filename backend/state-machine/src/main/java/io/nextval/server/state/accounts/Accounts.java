@@ -5,6 +5,9 @@ import io.nextval.server.state.Grid;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -12,7 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The accounts of one sequence, in the order in which its numbers were drawn. The applying thread

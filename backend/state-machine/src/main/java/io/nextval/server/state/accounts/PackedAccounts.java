@@ -8,9 +8,11 @@ import io.nextval.server.state.view.Account.State;
 import io.nextval.sql.Days;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Some accounts as bytes, column by column, and back. Stateless; any thread.

@@ -1,9 +1,10 @@
 package io.nextval.server.state.collection;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A table by number, ascending, that can be read as it was while it changes. Changed by the

@@ -7,11 +7,13 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds, for the sequences of one group, the counter that is closest to exhaustion. Counters of

@@ -1,10 +1,12 @@
 package io.nextval.server.state.keys;
 
 import io.nextval.server.state.KeyId;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A table of 32 bytes an entry, in the order of its ids, that can be read as it was while it

@@ -2,6 +2,7 @@ package io.nextval.server.state.keys;
 
 import io.nextval.server.state.KeyId;
 import io.nextval.server.state.StateLimits;
+
 import org.jspecify.annotations.Nullable;
 
 /**

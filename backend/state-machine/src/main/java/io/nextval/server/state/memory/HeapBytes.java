@@ -3,6 +3,7 @@ package io.nextval.server.state.memory;
 import io.nextval.server.state.SequenceName;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
+
 import org.jspecify.annotations.Nullable;
 
 /**

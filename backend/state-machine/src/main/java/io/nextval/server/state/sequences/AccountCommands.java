@@ -17,10 +17,12 @@ import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.view.Account;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What sequences that keep accounts are told of their numbers: whoever may draw them may say what

@@ -6,6 +6,7 @@ import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
+
 import org.jspecify.annotations.Nullable;
 
 /**

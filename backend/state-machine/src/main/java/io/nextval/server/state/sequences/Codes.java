@@ -4,6 +4,7 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.Grid;
 import io.nextval.server.state.NoticeText;
 import io.nextval.sql.CodeFormat;
+
 import org.jspecify.annotations.Nullable;
 
 /** Answers a draw with the text of its number. Stateless; the applying thread only. */

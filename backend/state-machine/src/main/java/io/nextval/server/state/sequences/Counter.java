@@ -4,6 +4,7 @@ import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.CounterInfo;
+
 import org.jspecify.annotations.Nullable;
 
 /**

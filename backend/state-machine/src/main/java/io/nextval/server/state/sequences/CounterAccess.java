@@ -11,10 +11,12 @@ import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.util.Objects;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a command on one counter. The applying thread only.

@@ -7,8 +7,10 @@ import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
 import io.nextval.sql.Days;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /** Reads one counter of a sequence, and changes nothing. The applying thread only. */
 public final class CounterReads implements CounterReader {

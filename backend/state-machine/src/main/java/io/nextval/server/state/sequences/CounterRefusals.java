@@ -7,6 +7,7 @@ import io.nextval.sql.CodeFormat;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlState;
+
 import org.jspecify.annotations.Nullable;
 
 /** The refusals of commands on counters. Their texts are part of the replicated state. */

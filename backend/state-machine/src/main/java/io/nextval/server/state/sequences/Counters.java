@@ -7,9 +7,11 @@ import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Iterator;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The counters of one sequence, and the settings that they share. Changed by the applying thread

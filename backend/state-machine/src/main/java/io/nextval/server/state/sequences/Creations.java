@@ -9,6 +9,7 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.sql.SequenceDefinition;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
+
 import org.jspecify.annotations.Nullable;
 
 /** What is wrong with a sequence's definition, in PostgreSQL's words and order. Stateless. */

@@ -18,10 +18,12 @@ import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Gives idempotency keys their numbers. The applying thread only. */
 public final class KeyCommands {

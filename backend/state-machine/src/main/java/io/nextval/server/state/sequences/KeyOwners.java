@@ -14,13 +14,15 @@ import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.sql.Numbering;
 import io.nextval.wire.codec.ByteWriter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Ties the histories of {@link Keys} to the sequences of a table. The applying thread only. */
 public final class KeyOwners implements Keys.Owners {

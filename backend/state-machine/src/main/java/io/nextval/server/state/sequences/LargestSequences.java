@@ -3,6 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.SequenceMemory;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -9,6 +9,9 @@ import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceAccounts;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,7 +20,6 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** A {@link SequenceList} of a {@link SequenceTable}. */
 public final class ListedSequences implements SequenceList {

@@ -10,8 +10,10 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.sql.SqlState;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * Keeps one sequence from taking the room of all others. Stateless; the applying thread only.

@@ -4,8 +4,10 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.CounterKeys;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * The counter that a command works on.

@@ -16,6 +16,7 @@ import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Wrap;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -34,10 +34,12 @@ import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the clients of a sequencer group ask of its sequences, by PostgreSQL's rules and with its

@@ -17,6 +17,9 @@ import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The sequences of a group, by id and by name, and the slots it owns. The applying thread only.

@@ -18,8 +18,10 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
-import java.util.List;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** The sequences of a snapshot, see {@link SnapshotFormat}. */
 public final class SequenceTableCodec {

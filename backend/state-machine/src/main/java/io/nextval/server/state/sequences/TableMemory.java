@@ -3,6 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
+
 import java.util.Map;
 
 /**

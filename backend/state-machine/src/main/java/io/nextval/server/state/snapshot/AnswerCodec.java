@@ -9,6 +9,7 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.wire.Wrap;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
+
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.nextval.server.state.snapshot;
 
 import io.nextval.server.state.GroupState;
+
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 

@@ -9,6 +9,7 @@ import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.LocksCodec;
 import io.nextval.server.state.sequences.SequenceTableCodec;
 import io.nextval.wire.codec.ByteReader;
+
 import java.nio.ByteBuffer;
 
 /**

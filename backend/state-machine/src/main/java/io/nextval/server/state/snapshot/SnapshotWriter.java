@@ -16,6 +16,7 @@ import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.SequenceTableCodec;
 import io.nextval.wire.codec.ByteWriter;
+
 import java.util.zip.CRC32C;
 
 /**

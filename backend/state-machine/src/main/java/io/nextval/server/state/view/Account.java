@@ -1,8 +1,10 @@
 package io.nextval.server.state.view;
 
 import io.nextval.sql.Days;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
+
+import java.util.Objects;
 
 /**
  * What a sequence knows of one of its numbers, or of a range that it skipped. Immutable.

@@ -1,7 +1,8 @@
 package io.nextval.server.state.view;
 
-import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
+
+import java.util.Iterator;
 
 /** The accounts of a sequence as they were at one entry of its group's log. Any thread. */
 public interface AccountList {

@@ -3,6 +3,7 @@ package io.nextval.server.state.view;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.SequenceName;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,9 +5,11 @@ import io.nextval.server.state.access.Access;
 import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.math.BigInteger;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A sequence as it stood when the state was read. Immutable.

@@ -1,6 +1,7 @@
 package io.nextval.server.state.view;
 
 import io.nextval.server.state.SequenceName;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;

@@ -3,6 +3,7 @@ package io.nextval.server.state.view;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Quota;
+
 import org.jspecify.annotations.Nullable;
 
 /**

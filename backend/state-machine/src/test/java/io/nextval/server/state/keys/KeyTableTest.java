@@ -3,13 +3,15 @@ package io.nextval.server.state.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.state.KeyId;
+
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 class KeyTableTest {
     private static final Comparator<KeyId> ORDER =

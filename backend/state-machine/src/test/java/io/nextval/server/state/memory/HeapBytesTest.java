@@ -8,6 +8,7 @@ import static io.nextval.server.state.Requests.one;
 import static io.nextval.server.state.Requests.plain;
 import static io.nextval.server.state.Requests.readyGroup;
 import static io.nextval.server.state.Requests.register;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.command.Batch;
@@ -31,6 +32,14 @@ import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Ticket;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
@@ -38,12 +47,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the state counts is at least what it takes of this JVM's heap, and not far above. */
 @Timeout(300)

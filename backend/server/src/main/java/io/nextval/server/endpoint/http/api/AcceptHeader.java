@@ -2,9 +2,11 @@ package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.Json;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLException;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Parses the Accept header. Stateless. */
 final class AcceptHeader {

@@ -3,13 +3,15 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code POST /v1/sequences/NAME/nextcode} and {@code GET /v1/sequences/NAME/peekcode}.

@@ -1,12 +1,13 @@
 package io.nextval.server.endpoint.http.api;
 
+import org.jspecify.annotations.Nullable;
+
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters {@code series} and {@code on_date} of a request, as named arguments of a SQL call.

@@ -1,9 +1,11 @@
 package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.endpoint.http.AuthorizedRequest;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLDataException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the key of a call: the Idempotency-Key header or the parameter {@code key}. Stateless. */
 final class IdempotencyKey {

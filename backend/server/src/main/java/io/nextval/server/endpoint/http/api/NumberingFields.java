@@ -1,15 +1,18 @@
 package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The options WITH SERIES, PER, TIME ZONE and FORMAT as request parameters and JSON fields.

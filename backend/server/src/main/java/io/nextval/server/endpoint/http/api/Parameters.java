@@ -3,13 +3,15 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.text.NearestName;
 import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The parameters of one call. What is wrong with them is an error 22023. */
 final class Parameters {

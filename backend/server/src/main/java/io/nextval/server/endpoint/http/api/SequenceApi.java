@@ -9,6 +9,7 @@ import io.nextval.server.endpoint.http.HttpPort;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.ProblemDetails;
 import io.nextval.sql.SqlState;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,14 +1,17 @@
 package io.nextval.server.endpoint.http.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.

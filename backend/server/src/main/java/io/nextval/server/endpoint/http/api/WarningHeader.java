@@ -1,10 +1,12 @@
 package io.nextval.server.endpoint.http.api;
 
 import io.nextval.server.endpoint.http.HttpReply;
+
+import org.jspecify.annotations.Nullable;
+
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLWarning;
 import java.util.HexFormat;
-import org.jspecify.annotations.Nullable;
 
 /** Writes a warning as a response header: a Display String of RFC 9651 with its SQLSTATE. */
 final class WarningHeader {
