@@ -268,6 +268,7 @@ class SeriesIT {
                 .matches("2\\d{3}-4");
         assertThat(run("SELECT settle('s', 1, 2)")).isEqualTo("2");
         assertThat(run("SELECT settled('s')")).isEqualTo("2");
+        assertThat(error("SELECT setval('s', greatest(last_value, 0)) FROM s")).startsWith("0AX00");
         assertThat(run("SELECT setval('s', 10)")).isEqualTo("10");
         assertThat(run("SELECT nextcode('s', on_date => '1999-01-01')")).isEqualTo("1999-11");
         assertThat(error("SELECT nextcode('s', series => 'a')"))

@@ -57,6 +57,10 @@ class CountersTest {
     private static final Numbering MONTHLY =
             new Numbering(true, Numbering.Per.MONTH, 1, "", "{series}/{YYYY}-{MM}-{DD}/{N}");
 
+    // Two series with the same hash.
+    private static final String FIRST = "t65913";
+    private static final String SECOND = "t381987";
+
     private GroupState state = Requests.readyGroup();
 
     private long calls;
@@ -284,18 +288,26 @@ class CountersTest {
 
     @Test
     void seriesWithTheSameHashHaveTheirOwnCounters() {
-        String first = "t65913";
-        String second = "t381987";
-        assertThat(CounterKeys.key(first, MARCH)).isEqualTo(CounterKeys.key(second, MARCH));
+        assertThat(CounterKeys.key(FIRST, MARCH)).isEqualTo(CounterKeys.key(SECOND, MARCH));
         create(true);
-        code(draw(second, MARCH));
-        code(draw(first, MARCH));
+        code(draw(SECOND, MARCH));
+        code(draw(FIRST, MARCH));
         restart();
-        assertThat(code(draw(second, MARCH))).endsWith("/2");
-        endAndForget(first, MARCH, 1);
+        assertThat(code(draw(SECOND, MARCH))).endsWith("/2");
+        endAndForget(FIRST, MARCH, 1);
         alter(AlterCounters.Setting.CLOSE_BEFORE, APRIL);
         CounterList counters = state.sequenceList().counters(name -> true).get(0);
-        assertThat(counters.find(first, MARCH - 30)).isNull();
-        assertThat(requireNonNull(counters.find(second, MARCH - 30)).lastValue()).isEqualTo(2);
+        assertThat(counters.find(FIRST, MARCH - 30)).isNull();
+        assertThat(requireNonNull(counters.find(SECOND, MARCH - 30)).lastValue()).isEqualTo(2);
+    }
+
+    @Test
+    void setvalForgetsNoKeyOfAnotherSeriesWithTheSameHash() {
+        create(false);
+        String code = code(key(SECOND, MARCH, "k"));
+        code(draw(FIRST, MARCH));
+        Answer back = on(FIRST, MARCH, new SetValueCommand(ticket(), "public", "s", 1, false));
+        assertThat(sqlStateOf(back)).isEqualTo("55000");
+        assertThat(code(key(SECOND, MARCH, "k"))).isEqualTo(code);
     }
 }

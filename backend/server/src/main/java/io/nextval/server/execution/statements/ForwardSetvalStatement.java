@@ -140,6 +140,8 @@ final class ForwardSetvalStatement {
         private StatementRouter.Outcome advance(SequenceInfo info) throws SqlException {
             if (!actor.may(Privileges.SELECT, info)) {
                 throw PermissionErrors.sequence(info.name());
+            } else if (info.counters() != null) {
+                throw refused("this form of setval on a sequence with series or dates");
             } else if (info.definition().increment() != 1 || info.definition().cycle()) {
                 throw refused(
                         "this form of setval on a sequence with CYCLE or an increment other than 1");

@@ -68,6 +68,28 @@ final class CounterRefusals {
                 "");
     }
 
+    /**
+     * A counter that moves back forgets keys, which name their series only by its hash. In the rare
+     * case that another series of the period has the same hash, it would forget those too.
+     */
+    static @Nullable Answer ofMoveBack(Sequence counter, long value) {
+        Selection selection = counter.selection();
+        boolean ambiguous =
+                selection != null
+                        && counter.keyCount() > 0
+                        && (value == counter.lastValue() || counter.isBehind(value))
+                        && selection
+                                .counters()
+                                .any(
+                                        selection.key(),
+                                        other -> !other.series().equals(selection.series()));
+        return ambiguous
+                ? wrongState(
+                        "setval cannot move this counter back, because its idempotency keys cannot be told from those of another series",
+                        "Move it forward only, or use another series.")
+                : null;
+    }
+
     static Answer noCounters(Sequence sequence) {
         return wrongState(
                 shown(sequence) + " has no counters",

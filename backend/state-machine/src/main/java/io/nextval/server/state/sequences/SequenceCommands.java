@@ -394,6 +394,9 @@ public final class SequenceCommands {
     private Answer set(Sequence sequence, long value, boolean called, long nowMillis) {
         Answer refusal = sequence.refusalToSet(value, called);
         if (refusal == null) {
+            refusal = CounterRefusals.ofMoveBack(sequence, value);
+        }
+        if (refusal == null) {
             refusal = Skips.recordIfBegun(table, sequence, value, called, "setval");
         }
         if (refusal != null) {
