@@ -120,7 +120,7 @@ public final class CounterArguments {
         return Errors.error(
                 SqlState.NULL_VALUE_NOT_ALLOWED,
                 name.word() + " must not be null",
-                "pass a value, or leave the argument out",
+                "pass a value; omit the argument only if the sequence does not need it",
                 position);
     }
 

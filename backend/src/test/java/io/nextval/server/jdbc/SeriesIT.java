@@ -3,6 +3,8 @@ package io.nextval.server.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.nextval.jdbc.SqlErrorDetail;
+
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -145,6 +147,7 @@ class SeriesIT {
                 .isEqualTo("INV/26-27/000001");
         assertThat(run(acme("nextval", "2028-02-29", ""))).isEqualTo("2");
         assertThat(error("ALTER SEQUENCE s CLOSE BEFORE '2026-03-01'")).startsWith("55000");
+        assertThat(error("ALTER SEQUENCE s CLOSE BEFORE '2620-04-01'")).startsWith("22023");
     }
 
     @ParameterizedTest
@@ -199,6 +202,25 @@ class SeriesIT {
         assertThat(error("CREATE SEQUENCE s " + options)).startsWith("22023").contains(rule);
         run("CREATE SEQUENCE s");
         assertThat(error("ALTER SEQUENCE s " + options)).startsWith("22023").contains(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "SELECT next_code('s', series => 'a') | did you mean nextcode",
+                "SELECT nextval('s', 'a') | series => 'acme'",
+                "SELECT nextcode('s', series => acme) | single quotes",
+                "SELECT nextcode('s', on_date => 2026-04-01) | in quotes",
+                "SELECT nextcode('s', on_date => now()) | AT TIME ZONE",
+                "SELECT void('s', 'INV/26-27/000001', 'why') | bare number",
+                "ALTER SEQUENCE s ADVANCE COUNTERS ('a', 41) | last value",
+                "ALTER SEQUENCE s PER YEAR START MONTH 4 | STARTING MONTH"
+            })
+    void aCommonMistakeGetsItsRemedy(String sql, String remedy) {
+        SQLException e = catchThrowableOfType(SQLException.class, () -> run(sql));
+        assertThat(SqlErrorDetail.of(e).hint()).contains(remedy);
     }
 
     @Test

@@ -75,7 +75,7 @@ final class AccountCallReader {
         }
         List<Expression> numbers = new ArrayList<>();
         for (SqlNode operand : operands.subList(1, 1 + given)) {
-            Expression number = expressions.integer(operand, "an argument of " + function.word());
+            Expression number = number(function, operand);
             if (number == null
                     || (number instanceof Expression.Literal literal && literal.value() == null)) {
                 throw wrong(function, Positions.of(operand, source));
@@ -90,6 +90,21 @@ final class AccountCallReader {
                 hasReason ? reason(function, operands.get(operands.size() - 1)) : null,
                 arguments.named(),
                 source.parameterCount());
+    }
+
+    private @Nullable Expression number(Function function, SqlNode operand) throws SqlException {
+        try {
+            return expressions.integer(operand, "an argument of " + function.word());
+        } catch (SqlException e) {
+            throw e.sqlState().equals(SqlState.INVALID_TEXT)
+                    ? Errors.error(
+                            e.sqlState(),
+                            e.getMessage(),
+                            "pass the bare number, which nextval.numbers shows beside its code"
+                                    + FunctionReader.BY_NAME,
+                            e.position())
+                    : e;
+        }
     }
 
     private Expression reason(Function function, SqlNode operand) throws SqlException {

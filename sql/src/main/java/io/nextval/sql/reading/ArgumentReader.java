@@ -118,10 +118,20 @@ final class ArgumentReader {
             throw CounterArguments.isNull(name, position);
         }
         boolean isDate = name == NamedArgument.Name.ON_DATE;
-        Expression value =
-                isDate ? date(node) : new KeyReader(source, names, expressions).read(node);
-        if (value == null && isDate && node.getKind() != SqlKind.LITERAL) {
-            value = expressions.argument(node, name.word());
+        Expression value;
+        try {
+            value = isDate ? date(node) : new KeyReader(source, names, expressions).read(node);
+            if (value == null && isDate && node.getKind() != SqlKind.LITERAL) {
+                value = expressions.argument(node, name.word());
+            }
+        } catch (SqlException e) {
+            throw e.sqlState().equals(SqlState.UNDEFINED_COLUMN)
+                    ? Errors.error(
+                            e.sqlState(),
+                            e.getMessage(),
+                            "write the value of " + name.word() + " in single quotes",
+                            position)
+                    : e;
         }
         if (value == null) {
             throw Errors.error(

@@ -4,6 +4,7 @@ import io.nextval.sql.Errors;
 import io.nextval.sql.ExpressionText;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
@@ -14,6 +15,7 @@ import org.apache.calcite.sql.SqlNode;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads a SELECT of nextcode or peekcode, or of a sequence function with named arguments. */
 final class CounterCallReader {
@@ -37,6 +39,7 @@ final class CounterCallReader {
         CounterCall.Function function =
                 found == null ? null : CounterCall.Function.of(found.function());
         if (found == null || function == null) {
+            refuseOtherNamedArguments(tree);
             return null;
         }
         int position = Positions.of(found.call(), source);
@@ -104,6 +107,32 @@ final class CounterCallReader {
                                                 || (node instanceof Expression.Call call
                                                         && call.isAggregate()));
         return more || !nodes.contains(result) ? null : around;
+    }
+
+    /** No other function has named arguments, so this is most likely a misspelled one. */
+    private void refuseOtherNamedArguments(SqlNode tree) throws SqlException {
+        SoleCall other =
+                SoleCall.find(
+                        tree,
+                        names,
+                        (name, call) -> !name.isEmpty() && ArgumentReader.hasNamed(call));
+        if (other != null) {
+            List<String> words =
+                    Stream.concat(
+                                    Stream.of(CounterCall.Function.values())
+                                            .map(CounterCall.Function::word),
+                                    Stream.of(AccountCall.Function.values())
+                                            .map(AccountCall.Function::word))
+                            .toList();
+            String meant = Expected.closest(other.function(), words);
+            throw Errors.error(
+                    SqlState.UNDEFINED_FUNCTION,
+                    "there is no function "
+                            + Errors.shorten(other.function())
+                            + " with named arguments",
+                    meant == null ? Expected.words(words) : "did you mean " + meant + "?",
+                    Positions.of(other.call(), source));
+        }
     }
 
     private static boolean isCounterCall(String name, SqlCall call) {

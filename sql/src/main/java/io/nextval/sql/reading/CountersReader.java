@@ -17,6 +17,9 @@ import java.util.List;
 
 /** Reads the forms of ALTER SEQUENCE that concern its counters, after the sequence's name. */
 final class CountersReader {
+    private static final String FORM =
+            "write each counter as ('series', '2026-04-01', last value), with NULL for a series or date that the sequence does not have";
+
     private final Tokens tokens;
 
     CountersReader(Tokens tokens) {
@@ -87,7 +90,10 @@ final class CountersReader {
         symbol('(');
         String series = tokens.accept("NULL") ? "" : series();
         symbol(',');
-        int day = tokens.accept("NULL") ? Days.NONE : date("the date");
+        if (tokens.number() != null) {
+            throw tokens.unexpected(FORM);
+        }
+        int day = tokens.accept("NULL") ? Days.NONE : date("period");
         symbol(',');
         long value = tokens.bigint();
         boolean called = !tokens.acceptSymbol(',') || tokens.expect("TRUE", "FALSE").equals("TRUE");
@@ -97,8 +103,7 @@ final class CountersReader {
 
     private void symbol(char symbol) throws SqlException {
         if (!tokens.acceptSymbol(symbol)) {
-            throw tokens.unexpected(
-                    "write each counter as ('series', '2026-04-01', last value), with NULL for a series or date that the sequence does not have");
+            throw tokens.unexpected(FORM);
         }
     }
 

@@ -32,6 +32,9 @@ final class FunctionReader {
             "function number_for takes the name of a sequence and a key: a string, an integer,"
                     + " a UUID or bytes";
 
+    /** Ends the hint for a call with too many arguments. */
+    static final String BY_NAME = "; pass a series or a date by name, as in series => 'acme'";
+
     /** A cast to one of these does not change what an argument means. */
     private static final Set<String> TRANSPARENT =
             Set.of("int2", "int4", "int8", "numeric", "text", "bool");
@@ -53,7 +56,11 @@ final class FunctionReader {
         int count = call.operandCount();
         return switch (name) {
             case "nextval" -> {
-                check(count == 1, NEXTVAL, "write nextval('name')", position);
+                check(
+                        count == 1,
+                        NEXTVAL,
+                        "write nextval('name')" + (count > 1 ? BY_NAME : ""),
+                        position);
                 yield new Expression.NextValue(
                         sequence(call.operand(0), NEXTVAL, "write nextval('name')"));
             }
@@ -109,7 +116,11 @@ final class FunctionReader {
 
     private Expression numberFor(SqlCall call, int position) throws SqlException {
         String hint = "write number_for('name', 'key')";
-        check(call.operandCount() == 2, NUMBER_FOR, hint, position);
+        check(
+                call.operandCount() == 2,
+                NUMBER_FOR,
+                hint + (call.operandCount() > 2 ? BY_NAME : ""),
+                position);
         SequenceReference sequence = sequence(call.operand(0), NUMBER_FOR, hint);
         Expression key = new KeyReader(source, names, expressions).read(call.operand(1));
         if (key == null) {

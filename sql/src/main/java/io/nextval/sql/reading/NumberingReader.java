@@ -42,8 +42,7 @@ final class NumberingReader {
             per = once(per, period(), position);
         } else if (tokens.accept("NO", "PERIOD")) {
             per = once(per, Numbering.Per.NONE, position);
-        } else if (tokens.accept("TIME")) {
-            tokens.expect("ZONE");
+        } else if (tokens.accept("TIME", "ZONE") || tokens.accept("TIMEZONE")) {
             zone = once(zone, zone(), position);
         } else if (tokens.accept("NO", "TIME", "ZONE")) {
             zone = once(zone, "", position);
@@ -51,6 +50,10 @@ final class NumberingReader {
             format = once(format, format(), position);
         } else if (tokens.accept("NO", "FORMAT")) {
             format = once(format, "", position);
+        } else if (tokens.isNext("START", "MONTH")) {
+            throw tokens.unexpected("write PER YEAR STARTING MONTH");
+        } else if (tokens.accept("TIME")) {
+            throw tokens.unexpected("expected ZONE", "ZONE");
         } else if (tokens.isNext("STARTING")) {
             throw invalid("STARTING MONTH must directly follow PER YEAR", "", position);
         } else {

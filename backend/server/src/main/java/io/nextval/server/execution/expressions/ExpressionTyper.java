@@ -101,7 +101,9 @@ public final class ExpressionTyper {
             throw Errors.error(
                     SqlState.UNDEFINED_FUNCTION,
                     what + " must be of type " + wanted + ", not " + typed.displayName(),
-                    "cast the argument to " + wanted,
+                    type.equals(TypeNames.DATE)
+                            ? "write a date in quotes, as '2026-03-31'; for a timestamp, name its zone, as in (now() AT TIME ZONE 'Asia/Kolkata')::date"
+                            : "cast the argument to " + wanted,
                     0);
         }
         return casts.to(typed, type);

@@ -28,6 +28,7 @@ import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SchemaInfo;
+import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -47,6 +48,8 @@ import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 import io.nextval.wire.Ticket;
 
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -202,6 +205,7 @@ public final class CommandPlanner {
                     quota.keys(),
                     quota.accounts());
         } else if (statement instanceof AlterCounters alter) {
+            checkClose(alter);
             return new AlterCountersCommand(
                     ticket,
                     schemas.of(alter.name(), sessionSchema, Schemas.Use.ALTER).name(),
@@ -239,6 +243,22 @@ public final class CommandPlanner {
         }
         return new BeginTaskCommand(
                 ticket, new Task.DropSchemas(drop.names(), drop.ifExists(), drop.cascade()));
+    }
+
+    /**
+     * CLOSE BEFORE cannot be undone, so a mistyped year must not close the dates in use. Tomorrow,
+     * anywhere on earth, is allowed: a period may be closed on its last evening.
+     */
+    private static void checkClose(AlterCounters alter) throws SqlException {
+        if (alter.setting() == AlterCounters.Setting.CLOSE_BEFORE
+                && alter.value() > Days.of(LocalDate.now(ZoneOffset.ofHours(14))) + 1) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    alter.clause() + " would close future dates, which cannot be reopened",
+                    "",
+                    "Check the year. The date may be tomorrow at the latest.",
+                    0);
+        }
     }
 
     private static Command.Ticketed drop(

@@ -155,10 +155,14 @@ public final class CounterCommands {
             Counter stored = selection.counter();
             if (position.value() < definition.minValue()
                     || position.value() > definition.maxValue()) {
+                Answer.Rejected bounds =
+                        SequenceRefusals.outOfBounds(
+                                REASON, sequence.name().name(), position.value(), definition);
+                String hint =
+                        "Leave out an unused counter, or write its first value followed by false.";
                 return CounterRefusals.naming(
                         selection,
-                        SequenceRefusals.outOfBounds(
-                                REASON, sequence.name().name(), position.value(), definition));
+                        Refusals.rejected(bounds.sqlState(), bounds.message(), "", hint));
             } else if (selection.isPeriodClosed()
                     && (stored == null || isAhead(position, stored, definition.increment()))) {
                 return CounterRefusals.closed(selection);

@@ -41,7 +41,7 @@ final class CounterRefusals {
         return choice.series().isEmpty()
                 ? invalid(
                         shown(sequence) + " requires a series, because it is defined WITH SERIES",
-                        "Pass one, as in series => 'acme'.")
+                        "Pass the argument series; in SQL, write series => 'acme'.")
                 : invalid(
                         shown(sequence) + " takes no series, because it is not defined WITH SERIES",
                         "Omit the series, or create the sequence WITH SERIES.");
@@ -98,11 +98,11 @@ final class CounterRefusals {
 
     /** Adds the counter to a refusal that names only its sequence. */
     static Answer naming(Selection counter, Answer.Rejected refusal) {
-        String detail = "This is about " + counter.shown() + '.';
+        String detail = "The call was for " + counter.shown() + '.';
         return new Answer.Rejected(
                 refusal.sqlState(),
                 refusal.message(),
-                refusal.detail().isEmpty() ? detail : refusal.detail() + ' ' + detail,
+                refusal.detail().isEmpty() ? detail : detail + ' ' + refusal.detail(),
                 refusal.hint());
     }
 
