@@ -140,9 +140,7 @@ final class SharedClient {
         Module driver = SharedClient.class.getModule();
         if (loader != null && driver.isNamed()) {
             for (String name : driver.getPackages()) {
-                if (name.startsWith("io.nextval.client") || name.startsWith("io.nextval.wire")) {
-                    driver.addExports(name, loader.getUnnamedModule());
-                }
+                driver.addExports(name, loader.getUnnamedModule());
             }
         }
     }
