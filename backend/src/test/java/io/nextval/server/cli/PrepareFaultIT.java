@@ -3,6 +3,7 @@ package io.nextval.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Extended;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,7 @@ class PrepareFaultIT {
     }
 
     @Test
+    @Extended
     void writesTheClassesOnceAndAgainAfterAChange() throws IOException, InterruptedException {
         Path home = installed();
         assertThat(run(home, "prepare")).startsWith("wrote ");

@@ -9,6 +9,7 @@ import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.SmallDisk;
@@ -107,6 +108,7 @@ class AlertsFaultIT {
 
     /** A node is slow, full, asked too much, and out of date. */
     @Test
+    @Extended
     void whatOneNodeLacksFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
@@ -136,6 +138,7 @@ class AlertsFaultIT {
 
     /** The leader changes again and again, one node is cut off and killed, then all are killed. */
     @Test
+    @Extended
     void theLossOfNodesFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
         TestCluster cluster =

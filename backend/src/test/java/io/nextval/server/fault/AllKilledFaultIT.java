@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -21,6 +22,7 @@ import java.util.List;
 /** All nodes die at the same moment, with calls under way, and come back. */
 @Timeout(180)
 @Tag("thorough")
+@Extended
 class AllKilledFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
 

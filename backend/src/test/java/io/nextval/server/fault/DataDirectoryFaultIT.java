@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Clusters.Refusal;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -304,6 +305,7 @@ class DataDirectoryFaultIT {
 
     /** The others have what it acknowledged, so that the callers go on with them. */
     @Test
+    @Extended
     void stopsWhenItsLogCanNotBeWrittenAnyMoreAndNoCallerNoticesIt() throws Exception {
         long seed = Seed.next("full disk");
         HistoryRecorder recorder =

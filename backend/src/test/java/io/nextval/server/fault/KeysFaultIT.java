@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -46,6 +47,7 @@ class KeysFaultIT {
 
     /** Each key is asked for by two callers, and by each of them twice. */
     @Test
+    @Extended
     void noNumberIsMissingOrDoubleWhenLeadersAreKilledWhileCallersAskAgain() throws Exception {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE bills");

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
@@ -38,6 +39,7 @@ class KilledLeaderFaultIT {
      * That is told by who leads next, however busy the machine is.
      */
     @Test
+    @Extended
     void theFollowerThatStandsFirstWinsThoughOneOfThemLacksEntries() throws SQLException {
         TestCluster cluster = clusters.start(3, SPARE);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

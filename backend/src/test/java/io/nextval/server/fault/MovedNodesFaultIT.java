@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -65,6 +66,7 @@ class MovedNodesFaultIT {
 
     /** The last to come remembers the others where they were; they have met since. */
     @Test
+    @Extended
     void whatANodeRemembersOfOthersDoesNotPartThem() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
@@ -88,6 +90,7 @@ class MovedNodesFaultIT {
 
     /** They have met there once; their saved catalog still says where they were before. */
     @Test
+    @Extended
     void nodesThatWereKilledRightAfterTheyMovedFindEachOtherAgain() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 /** Members come and go under load, and callers notice no more than a pause. */
 @Timeout(400)
 @Tag("thorough")
+@Extended
 class ReplacedNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
     private static final int ANSWERS_BETWEEN_CHANGES = 1000;

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -47,6 +48,7 @@ class TaskFaultIT {
     }
 
     @Test
+    @Extended
     void multiGrantsAreAllOrNothingAndHoldWhenTheyReturnThoughTheCatalogsLeaderIsKilled()
             throws Exception {
         TestCluster cluster = clusters.start(3);

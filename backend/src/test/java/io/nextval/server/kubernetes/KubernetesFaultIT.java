@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.fault.OperatingPage;
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.Leftovers;
 
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +41,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
         named = KubernetesFaultIT.PROGRAMS,
         matches = ".+",
         disabledReason = "needs the programs that .ci/kubernetes installs")
+@Extended
 final class KubernetesFaultIT {
     static final String PROGRAMS = "nextval.kubernetes";
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -136,6 +137,7 @@ final class StateTableFaultIT {
     }
 
     @Test
+    @Extended
     void datesFollowTheWallClockAcrossAFailoverAndARestart() throws Exception {
         TestCluster cluster = clusters.start(3);
         String url = cluster.url();
