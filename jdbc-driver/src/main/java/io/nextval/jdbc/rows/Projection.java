@@ -19,7 +19,7 @@ import java.util.Objects;
 /**
  * The columns of a computed program in one execution. It is created before the draw, and evaluates
  * all that does not depend on the row, so later changes of parameters or of the session do not
- * affect it. For one thread; throws {@link ValueException}.
+ * affect it. For one thread; throws {@link io.nextval.jdbc.functions.value.ValueException}.
  */
 final class Projection {
     private final Calculator calculator;

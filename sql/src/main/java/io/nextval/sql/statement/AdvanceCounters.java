@@ -13,7 +13,7 @@ public record AdvanceCounters(QualifiedName name, List<Position> positions) impl
      * Where a counter continues, as {@code setval} would say it.
      *
      * @param series empty for NULL
-     * @param day any day of the period, see {@link Days}
+     * @param day any day of the period, see {@link io.nextval.sql.Days}
      */
     public record Position(String series, int day, long value, boolean called) {}
 

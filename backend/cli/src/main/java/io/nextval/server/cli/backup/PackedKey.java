@@ -48,7 +48,7 @@ public record PackedKey(KeyId hash, long number, long tag) {
         return texts;
     }
 
-    /** The date of its document, see {@link Days}. */
+    /** The date of its document, see {@link io.nextval.sql.Days}. */
     public int day() {
         return CounterKeys.day(tag);
     }

@@ -33,7 +33,7 @@ public final class Today {
     /** Forgetting costs each sequence one more log entry. */
     private static final int ZONES_MAX = 10_000;
 
-    /** By the id or the {@link Target} that commands name their sequence with. */
+    /** By the id or the name that commands give for their sequence. */
     private final Map<Object, ZoneId> zones = new ConcurrentHashMap<>();
 
     private final Clock clock;

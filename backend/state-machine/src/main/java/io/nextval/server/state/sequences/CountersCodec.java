@@ -10,7 +10,10 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
-/** The counters of a sequence in a snapshot, see {@link SnapshotFormat}. Stateless. */
+/**
+ * The counters of a sequence in a snapshot, see {@link
+ * io.nextval.server.state.snapshot.SnapshotFormat}. Stateless.
+ */
 public final class CountersCodec {
     /** Passes on what was written so far, if it is enough. */
     public interface Flush<E extends Exception> {

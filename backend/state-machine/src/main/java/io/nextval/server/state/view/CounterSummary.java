@@ -3,8 +3,8 @@ package io.nextval.server.state.view;
 /**
  * What the counters of a sequence have in common.
  *
- * @param closedBefore the first date that is still open, see {@link Days}
+ * @param closedBefore the first date that is still open, see {@link io.nextval.sql.Days}
  * @param newCountersSkip how many values a new counter skips
- * @param quota how many counters there may be, or {@link Quota#DEFAULT}
+ * @param quota how many counters there may be, or {@link io.nextval.server.state.Quota#DEFAULT}
  */
 public record CounterSummary(long count, int closedBefore, long newCountersSkip, long quota) {}
