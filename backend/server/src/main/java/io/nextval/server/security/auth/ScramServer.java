@@ -25,7 +25,7 @@ import java.util.Base64;
 final class ScramServer {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
     private static final String BINDING_TYPE = "tls-server-end-point";
-    private static final int NONCE_CHARS = 24;
+    private static final int NONCE_BYTES = 18;
     private static final int CLIENT_NONCE_CHARS_MAX = 256;
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -94,7 +94,10 @@ final class ScramServer {
 
     /** The server's first message: the salt of the user's verifier, or of a mock one. */
     String challenge(Verifier of) {
-        String nonce = ScramFunctions.nonce(NONCE_CHARS, RANDOM);
+        // Base64 without padding, as in PostgreSQL: asyncpg takes an "s=" in a nonce for the salt.
+        byte[] random = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(random);
+        String nonce = Base64.getEncoder().encodeToString(random);
         String salt = Base64.getEncoder().encodeToString(of.salt());
         ServerFirstMessage first =
                 new ServerFirstMessage(clientNonce, nonce, salt, of.iterations());

@@ -175,4 +175,14 @@ final class ScramTest {
         assertThat(parsed(PENCIL)).hasToString("Verifier[4096 iterations]");
         assertThat(new LoginUser(1, "anna", PENCIL)).hasToString("LoginUser[1, anna]");
     }
+
+    /** asyncpg searches the whole message for "s=" and "i=", and would find them in a nonce. */
+    @Test
+    void theServersNonceIsBase64WithoutPadding() throws LoginException {
+        Verifier verifier = new Verifier(4096, new byte[16], new byte[32], new byte[32]);
+        for (int i = 0; i < 100; i++) {
+            assertThat(ScramServer.start("n,,n=,r=client", false, null).challenge(verifier))
+                    .matches("r=client[A-Za-z0-9+/]{24},s=[^,]+,i=4096");
+        }
+    }
 }
