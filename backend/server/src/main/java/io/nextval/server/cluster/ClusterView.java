@@ -181,6 +181,11 @@ public final class ClusterView {
         return raft.diskOverdue();
     }
 
+    /** The slot map, as far as this node has applied the catalog's log. */
+    public List<SlotRun> slots() {
+        return catalog().state().slots();
+    }
+
     /** The topology as clients are told it. */
     public Topology topology() {
         List<NodeInfo> nodes = new ArrayList<>();

@@ -20,6 +20,9 @@ public record BeginTaskCommand(Ticket ticket, Task task) implements Command.Tick
 
     @Override
     public Feature feature() {
+        if (task instanceof Task.Transfer) {
+            return Feature.STAMPS;
+        }
         return task instanceof Task.CreateSequences ? Feature.CREATIONS : Feature.BASE;
     }
 

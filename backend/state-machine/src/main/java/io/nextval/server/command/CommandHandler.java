@@ -101,4 +101,20 @@ public interface CommandHandler<R> {
     R apply(StartNodeCommand command);
 
     R apply(UseSequenceCommand command);
+
+    R apply(SetLeaderZoneCommand command);
+
+    R apply(SetGroupsCommand command);
+
+    R apply(PlanGroupsCommand command);
+
+    R apply(AddGroupCommand command);
+
+    R apply(BeginMoveCommand command);
+
+    R apply(ChunkCommand command);
+
+    R apply(OfferCommand command);
+
+    R apply(FreezeCommand command);
 }

@@ -46,6 +46,9 @@ public enum CommandTag {
     REMEMBER_DROPS(38, RememberDropsCommand::read),
     CREATE_STEP(39, CreateStepCommand::read),
     SET_BUDGET(40, SetBudgetCommand::read),
+    FREEZE(41, FreezeCommand::read),
+    OFFER(42, OfferCommand::read),
+    CHUNK(43, ChunkCommand::read),
     RECORD_NODE(64, RecordNodeCommand::read),
     ASSIGN_SLOTS(65, AssignSlotsCommand::read),
     CREATE_SCHEMA(66, CreateSchemaCommand::read),
@@ -65,7 +68,12 @@ public enum CommandTag {
     SET_REPLICAS(81, SetReplicasCommand::read),
     START_NODE(82, StartNodeCommand::read),
     EXPECT_HOST(83, ExpectHostCommand::read),
-    SET_MONITOR(84, SetMonitorCommand::read);
+    SET_MONITOR(84, SetMonitorCommand::read),
+    BEGIN_MOVE(85, BeginMoveCommand::read),
+    ADD_GROUP(86, AddGroupCommand::read),
+    PLAN_GROUPS(87, PlanGroupsCommand::read),
+    SET_GROUPS(88, SetGroupsCommand::read),
+    SET_LEADER_ZONE(89, SetLeaderZoneCommand::read);
 
     private static final @Nullable CommandTag[] BY_NUMBER = new CommandTag[256];
 

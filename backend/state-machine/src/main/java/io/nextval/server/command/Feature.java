@@ -23,7 +23,7 @@ public enum Feature {
     REPLICAS("reads replicas?"),
     /** Memory budgets. */
     BUDGETS("reads budgets?"),
-    /** Log entries with the wall-clock time, and the other commands of snapshot version 9. */
+    /** Log entries with the wall-clock time, and the commands of snapshot versions 9 and 10. */
     STAMPS("reads stamps?");
 
     /** The features that a leader must ask about: all but {@link #BASE}. */

@@ -12,8 +12,9 @@ import java.util.List;
  *     those on which the user has no privilege at all, and in schemas the first few of them
  * @param heldMillis for how long, from now on, drivers may still hand out reserved values of what
  *     is locked
- * @param passedOver those of the named sequences whose grants the user who asks may not change
- * @param limit what cannot have as many grants; empty if all can
+ * @param passedOver those of the named sequences whose grants the user who asks may not change; of
+ *     a rename, the new name if it is taken
+ * @param limit what cannot have as many grants, or why a transfer is refused; otherwise empty
  */
 public record Finding(
         long count,
@@ -66,6 +67,16 @@ public record Finding(
     /** A finding of anything but a grant. */
     public Finding(long count, List<Target> names, List<Target> notOwned, long heldMillis) {
         this(count, names, notOwned, heldMillis, List.of(), "");
+    }
+
+    /** The finding that aborts a {@link Task.Transfer} for this reason. */
+    public static Finding refusal(String reason) {
+        return new Finding(0, List.of(), List.of(), 0, List.of(), reason);
+    }
+
+    /** Whether this finding lets a {@link Task.Transfer} go on. */
+    public boolean allowsTransfer() {
+        return names.isEmpty() && notOwned.isEmpty() && passedOver.isEmpty() && limit.isEmpty();
     }
 
     /** The shortest form that says all of it. */

@@ -6,8 +6,8 @@ import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
 /**
- * The second phase of a cross-group transaction: if {@code commit}, drops what was locked or
- * changes its grants. Releases the locks. Idempotent.
+ * The second phase of a cross-group transaction: if {@code commit}, drops what was locked, changes
+ * its grants, or completes a {@link Task.Transfer}. Releases the locks. Idempotent.
  */
 public record FinishTaskCommand(long task, boolean commit) implements Command {
 

@@ -80,12 +80,61 @@ public sealed interface Task {
         }
     }
 
+    /** Takes sequences with all their state from one group to another. */
+    sealed interface Transfer extends Task {}
+
+    /**
+     * Gives the slots {@code firstSlot} to {@code lastSlot} of group {@code from} to group {@code
+     * to}.
+     */
+    record MoveSlots(int firstSlot, int lastSlot, int from, int to) implements Transfer {
+        public MoveSlots {
+            if (firstSlot < 0
+                    || firstSlot > lastSlot
+                    || lastSlot >= CommandLimits.SLOT_RUNS_MAX
+                    || from < 1
+                    || to < 1
+                    || from == to) {
+                throw new CommandFormatException(
+                        "slots "
+                                + firstSlot
+                                + "…"
+                                + lastSlot
+                                + " cannot move from group "
+                                + from
+                                + " to group "
+                                + to);
+            }
+        }
+
+        public boolean has(int slot) {
+            return firstSlot <= slot && slot <= lastSlot;
+        }
+
+        public int slots() {
+            return lastSlot - firstSlot + 1;
+        }
+    }
+
+    /**
+     * RENAME TO or SET SCHEMA. The new name has another slot, so the sequence gets another id, and
+     * often another group.
+     *
+     * @param schemaId the id of the schema of {@code to}
+     * @param setsSchema whether the statement is SET SCHEMA, for which the names may be equal
+     */
+    record RenameSequence(
+            Target from, Target to, long schemaId, boolean ifExists, boolean setsSchema)
+            implements Transfer {}
+
     /** The sequences that are named; none if schemas are. */
     default List<Target> namedSequences() {
         if (this instanceof DropSequences drop) {
             return drop.sequences();
         } else if (this instanceof CreateSequences create) {
             return create.sequences().stream().map(NewSequence::target).toList();
+        } else if (this instanceof RenameSequence rename) {
+            return List.of(rename.from());
         }
         return this instanceof GrantOnSequences grant ? grant.sequences() : List.of();
     }
@@ -98,7 +147,7 @@ public sealed interface Task {
         return this instanceof GrantInSchemas grant ? grant.schemas() : List.of();
     }
 
-    /** What is changed on the sequences; null if they are dropped or created. */
+    /** What is changed on the sequences; null unless the task is about privileges. */
     default @Nullable GrantChange grant() {
         if (this instanceof GrantOnSequences grant) {
             return grant.change();

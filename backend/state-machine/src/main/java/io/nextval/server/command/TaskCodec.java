@@ -14,6 +14,8 @@ public final class TaskCodec {
     private static final int GRANT_ON_SEQUENCES = 3;
     private static final int GRANT_IN_SCHEMAS = 4;
     private static final int CREATE_SEQUENCES = 5;
+    private static final int MOVE_SLOTS = 6;
+    private static final int RENAME_SEQUENCE = 7;
     private static final int LIMIT_TEXT_BYTES_MAX = 1024;
 
     private TaskCodec() {}
@@ -40,6 +42,19 @@ public final class TaskCodec {
             out.writeByte(CREATE_SEQUENCES);
             out.writeUnsigned(create.owner());
             writeNew(out, create.sequences());
+        } else if (task instanceof Task.MoveSlots move) {
+            out.writeByte(MOVE_SLOTS);
+            out.writeUnsigned(move.firstSlot());
+            out.writeUnsigned(move.lastSlot());
+            out.writeUnsigned(move.from());
+            out.writeUnsigned(move.to());
+        } else if (task instanceof Task.RenameSequence rename) {
+            out.writeByte(RENAME_SEQUENCE);
+            writeTarget(out, rename.from());
+            writeTarget(out, rename.to());
+            out.writeUnsigned(rename.schemaId());
+            out.writeBoolean(rename.ifExists());
+            out.writeBoolean(rename.setsSchema());
         }
     }
 
@@ -73,7 +88,7 @@ public final class TaskCodec {
         return Arrays.asList(sequences);
     }
 
-    static void writeNames(ByteWriter out, List<String> names) {
+    public static void writeNames(ByteWriter out, List<String> names) {
         out.writeUnsigned(names.size());
         names.forEach(out::writeText);
     }
@@ -116,8 +131,31 @@ public final class TaskCodec {
                 List<NewSequence> sequences = readNew(in);
                 yield sized(in, () -> new Task.CreateSequences(owner, sequences));
             }
+            case MOVE_SLOTS -> moveSlots(in);
+            case RENAME_SEQUENCE ->
+                    new Task.RenameSequence(
+                            readTarget(in),
+                            readTarget(in),
+                            in.readUpTo(Long.MAX_VALUE, "schema id"),
+                            in.readBoolean("if exists"),
+                            in.readBoolean("sets the schema"));
             default -> throw in.fail("unknown task kind " + kind);
         };
+    }
+
+    public static Task.Transfer readTransfer(ByteReader in) {
+        if (read(in) instanceof Task.Transfer transfer) {
+            return transfer;
+        }
+        throw in.fail("a task that transfers nothing,");
+    }
+
+    private static Task moveSlots(ByteReader in) {
+        int first = (int) in.readUpTo(Integer.MAX_VALUE, "first slot");
+        int last = (int) in.readUpTo(Integer.MAX_VALUE, "last slot");
+        int from = (int) in.readUpTo(Integer.MAX_VALUE, "source group");
+        int to = (int) in.readUpTo(Integer.MAX_VALUE, "target group");
+        return sized(in, () -> new Task.MoveSlots(first, last, from, to));
     }
 
     private static Task dropSequences(ByteReader in) {
@@ -144,10 +182,12 @@ public final class TaskCodec {
 
     public static void writeTargets(ByteWriter out, List<Target> targets) {
         out.writeUnsigned(targets.size());
-        for (Target target : targets) {
-            out.writeText(target.schema());
-            out.writeText(target.name());
-        }
+        targets.forEach(target -> writeTarget(out, target));
+    }
+
+    private static void writeTarget(ByteWriter out, Target target) {
+        out.writeText(target.schema());
+        out.writeText(target.name());
     }
 
     public static List<Target> readTargets(ByteReader in) {

@@ -94,7 +94,7 @@ public sealed interface Answer {
     /** A group's part of a task is prepared; said to the node that works on the task. */
     record Prepared(Finding finding) implements Answer {}
 
-    /** This group does not own the sequence's slot. Nothing was consumed or recorded. */
+    /** This group does not own the sequence's slot. Nothing was consumed. */
     record Moved() implements Answer {}
 
     /** The registration is unknown: it was never given, or its client was idle for too long. */

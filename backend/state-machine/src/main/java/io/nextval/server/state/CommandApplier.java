@@ -1,5 +1,6 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.AddKeysCommand;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.AdoptSlotsCommand;
@@ -11,7 +12,9 @@ import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.BarrierCommand;
+import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.BeginTaskCommand;
+import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandHandler;
 import io.nextval.server.command.CommentSequenceCommand;
@@ -32,6 +35,7 @@ import io.nextval.server.command.FinishTaskCommand;
 import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
+import io.nextval.server.command.FreezeCommand;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.GrantOnSchemaCommand;
 import io.nextval.server.command.GrantOnSchemasCommand;
@@ -40,7 +44,9 @@ import io.nextval.server.command.GroupKind;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.NextCommand;
 import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.OfferCommand;
 import io.nextval.server.command.OnCounterCommand;
+import io.nextval.server.command.PlanGroupsCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.RegisterClientCommand;
@@ -49,12 +55,15 @@ import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetBudgetCommand;
+import io.nextval.server.command.SetGroupsCommand;
+import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetMonitorCommand;
 import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.command.StartNodeCommand;
+import io.nextval.server.command.Task;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
@@ -384,7 +393,8 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(BeginTaskCommand command) {
-        return catalog.tasks().begin(command.task(), caller, now);
+        Answer answer = catalog.tasks().begin(command.task(), caller, now);
+        return command.task() instanceof Task.Transfer ? withTransfers(answer) : answer;
     }
 
     @Override
@@ -399,7 +409,53 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(AssignSlotsCommand command) {
-        return catalog.assign(command.runs());
+        return catalog.placement().assign(command.runs());
+    }
+
+    /** Notes that the state may hold what only the snapshot version with transfers has. */
+    private Answer withTransfers(Answer answer) {
+        sequences.transfers().setKnown();
+        return answer;
+    }
+
+    @Override
+    public Answer apply(FreezeCommand command) {
+        return withTransfers(steps.transfers().freeze(command, now));
+    }
+
+    @Override
+    public Answer apply(OfferCommand command) {
+        return withTransfers(steps.transfers().offer(command, now, entry));
+    }
+
+    @Override
+    public Answer apply(ChunkCommand command) {
+        return withTransfers(steps.transfers().chunk(command, now));
+    }
+
+    @Override
+    public Answer apply(BeginMoveCommand command) {
+        return withTransfers(catalog.tasks().begin(command.move(), now));
+    }
+
+    @Override
+    public Answer apply(AddGroupCommand command) {
+        return withTransfers(catalog.placement().addGroup(command.group(), command.voters()));
+    }
+
+    @Override
+    public Answer apply(PlanGroupsCommand command) {
+        return withTransfers(catalog.placement().plan(command.groups()));
+    }
+
+    @Override
+    public Answer apply(SetGroupsCommand command) {
+        return withTransfers(catalog.placement().setGroups(command.groups(), caller));
+    }
+
+    @Override
+    public Answer apply(SetLeaderZoneCommand command) {
+        return withTransfers(catalog.placement().setLeaderZone(command.zone(), caller));
     }
 
     @Override

@@ -6,7 +6,9 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.Task;
 import io.nextval.server.state.catalog.Catalog;
+import io.nextval.server.state.catalog.Placement;
 import io.nextval.server.state.clients.ClientRecord;
 import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.clients.ClientTable;
@@ -21,6 +23,7 @@ import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceListing;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
+import io.nextval.server.state.sequences.TransferWriter;
 import io.nextval.server.state.snapshot.SnapshotReader;
 import io.nextval.server.state.snapshot.SnapshotWriter;
 import io.nextval.server.state.view.CounterReader;
@@ -56,10 +59,10 @@ import java.util.UUID;
  * an idle time that is longer than any client retries (then the registration is unknown, and stays
  * so, see {@link SecretNumber}). In neither case is anything executed a second time.
  *
- * <p>Only {@link Answer.Moved}, {@link Answer.Busy} and {@link Answer.NeedsDate} are not kept. At
- * the first, the group knows nothing of that sequence, and the client asks its owner under another
- * ticket. At the others, the same ticket is tried again, and the first try that is not refused in
- * this way is the one that counts.
+ * <p>{@link Answer.Busy} and {@link Answer.NeedsDate} are not kept: the same ticket is tried again,
+ * and the first try that is not refused in this way is the one that counts. After {@link
+ * Answer.Moved}, the client asks the slot's owner under another ticket. A group that takes part in
+ * transfers keeps that answer, because the slot may arrive before a delayed copy of the request.
  */
 public final class GroupState {
     /** The number of the catalog group. */
@@ -146,6 +149,7 @@ public final class GroupState {
         sequences.begin(now);
         if (group == CATALOG_GROUP) {
             catalog.forget(now);
+            catalog.placement().at(batch.wallMillis());
         }
         List<Command> asked = batch.commands();
         Answer[] answers = new Answer[asked.size()];
@@ -190,7 +194,7 @@ public final class GroupState {
         }
         sequences.accountBook().askedBy(client.userId());
         Answer answer = applier.execute(command, now, entry);
-        if (answer != Answers.MOVED
+        if ((answer != Answers.MOVED || sequences.transfers().known())
                 && answer != Answers.BUSY
                 && !(answer instanceof Answer.NeedsDate)) {
             clients.record(client, call, answer);
@@ -269,6 +273,34 @@ public final class GroupState {
     /** The slots that this group owns, by slot; empty before it was given any. Any thread. */
     public List<SlotRun> ownedSlots() {
         return sequences.ownedRuns();
+    }
+
+    /** The catalog's groups, slot moves and settings for them. Any thread. */
+    public Placement placement() {
+        return catalog.placement();
+    }
+
+    /** Whether this group was ever given or offered slots. Any thread. */
+    public boolean hadSlots() {
+        return sequences.adoptedAtEntry() != 0;
+    }
+
+    /**
+     * See {@link io.nextval.server.state.sequences.Transfers#balance}. The applying thread only.
+     */
+    public long transferBalance() {
+        return sequences.transfers().balance();
+    }
+
+    /**
+     * Starts the export of what this task has frozen here; null if nothing. The applying thread
+     * only.
+     */
+    public @Nullable TransferWriter export(long task) {
+        Task.Transfer transfer = sequences.transfers().current();
+        return transfer == null || locks.task() != task
+                ? null
+                : new TransferWriter(sequences, transfer, logTimeMillis);
     }
 
     /** Whether the log had a command of a database's, so that all members can read them. */

@@ -1,5 +1,6 @@
 package io.nextval.server.state;
 
+import io.nextval.server.command.Task;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Runs of slots: from a set, and checked. Stateless. */
 public final class SlotRuns {
@@ -22,6 +25,21 @@ public final class SlotRuns {
             first = slots.nextSetBit(end);
         }
         return List.copyOf(runs);
+    }
+
+    /** The slot map after a move. */
+    public static List<SlotRun> moved(List<SlotRun> map, Task.MoveSlots move) {
+        Map<Integer, BitSet> owned = new TreeMap<>();
+        for (SlotRun run : map) {
+            owned.computeIfAbsent(run.group(), g -> new BitSet())
+                    .set(run.firstSlot(), run.lastSlot() + 1);
+        }
+        owned.values().forEach(slots -> slots.clear(move.firstSlot(), move.lastSlot() + 1));
+        owned.computeIfAbsent(move.to(), g -> new BitSet())
+                .set(move.firstSlot(), move.lastSlot() + 1);
+        List<SlotRun> runs = new ArrayList<>();
+        owned.forEach((group, slots) -> runs.addAll(of(slots, group)));
+        return sorted(runs);
     }
 
     /** The runs, ascending by slot. */

@@ -33,6 +33,12 @@ public final class StateLimits {
     /** Keys of all sequences of a group; 54000 beyond. */
     public static final int KEYS_PER_GROUP_MAX = 10_000_000;
 
+    /** Sequencer groups that a cluster may grow to; 22023 beyond. */
+    public static final int GROUPS_MAX = 64;
+
+    /** Slot moves that the catalog remembers; the oldest gives way. */
+    public static final int MOVES_MAX = 256;
+
     /** Nodes in the catalog; 54000 beyond. */
     public static final int NODES_MAX = 1024;
 

@@ -19,6 +19,7 @@ public final class StepAnswers {
     private static final int MOVED = 2;
     private static final int PREPARED_MORE = 3;
     private static final int PREPARED_GRANT = 4;
+    private static final int BUSY = 5;
 
     private StepAnswers() {}
 
@@ -35,6 +36,8 @@ public final class StepAnswers {
             TaskCodec.writeFinding(out, prepared.finding(), form);
         } else if (answer instanceof Answer.Moved) {
             out.writeByte(MOVED);
+        } else if (answer instanceof Answer.Busy) {
+            out.writeByte(BUSY);
         } else {
             out.writeByte(RECORDABLE);
             AnswerCodec.write(out, answer);
@@ -59,6 +62,7 @@ public final class StepAnswers {
                     case PREPARED_MORE -> prepared(in, Finding.Form.OWNERS);
                     case PREPARED_GRANT -> prepared(in, Finding.Form.GRANTS);
                     case MOVED -> Answers.MOVED;
+                    case BUSY -> Answers.BUSY;
                     case RECORDABLE -> AnswerCodec.read(in);
                     default -> throw in.fail("unknown tag " + tag);
                 };

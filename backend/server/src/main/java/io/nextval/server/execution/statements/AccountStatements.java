@@ -282,7 +282,7 @@ final class AccountStatements {
     private CompletableFuture<Frame> settled(
             AccountCall call, SequenceName name, CounterChoice choice, PlanningContext context) {
         int slot = Slots.of(name.schema(), name.name());
-        int group = Slots.owner(view.topology().slots(), slot);
+        int group = Slots.owner(view.slots(), slot);
         GroupReplica replica = view.replica(group);
         if (replica == null) {
             return CompletableFuture.completedFuture(

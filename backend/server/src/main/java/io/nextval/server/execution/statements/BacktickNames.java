@@ -118,7 +118,7 @@ final class BacktickNames {
     /** Asks whether a sequence exists; null if the group that could tell is not known yet. */
     private @Nullable CompletableFuture<Boolean> exists(QualifiedName name, String schema) {
         String in = Schemas.nameOf(name, schema);
-        int group = Slots.owner(view.topology().slots(), Slots.of(in, name.name()));
+        int group = Slots.owner(view.slots(), Slots.of(in, name.name()));
         GroupReplica owner = view.replica(group);
         return owner == null
                 ? null

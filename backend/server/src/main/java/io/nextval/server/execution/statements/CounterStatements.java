@@ -170,8 +170,7 @@ final class CounterStatements {
             int group =
                     request.ticket() != null
                             ? request.group()
-                            : Slots.owner(
-                                    view.topology().slots(), Slots.of(name.schema(), name.name()));
+                            : Slots.owner(view.slots(), Slots.of(name.schema(), name.name()));
             GroupReplica replica = view.replica(group);
             if (replica == null) {
                 return new StatementRouter.Answered(

@@ -66,7 +66,7 @@ final class DropWarnings {
     }
 
     private CompletableFuture<List<SequenceInfo>> named(GroupReplica replica, List<Target> all) {
-        List<SlotRun> slots = view.topology().slots();
+        List<SlotRun> slots = view.slots();
         List<Target> here =
                 all.stream()
                         .distinct()

@@ -100,7 +100,7 @@ final class ForwardSetvalStatement {
         String schema =
                 context.schemas().of(set.sequence(), request.schema(), Schemas.Use.FUNCTION).name();
         String name = set.sequence().name();
-        int group = Slots.owner(view.topology().slots(), Slots.of(schema, name));
+        int group = Slots.owner(view.slots(), Slots.of(schema, name));
         GroupReplica replica = view.replica(group);
         if (replica == null) {
             return new StatementRouter.Answered(

@@ -152,7 +152,7 @@ final class NumberForStatement {
                                     number.sequence(), texts(number, request.parameters()));
             String schema = Schemas.nameOf(name, request.schema());
             int slot = Slots.of(schema, name.name());
-            int group = Slots.owner(view.topology().slots(), slot);
+            int group = Slots.owner(view.slots(), slot);
             if (view.replica(group) == null) {
                 return new StatementRouter.Answered(
                         new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));

@@ -166,7 +166,7 @@ final class ReferenceCheck {
             List<Asked> asked,
             Function<Map<SequenceRef, SequenceInfo>, CompletableFuture<Frame>> next) {
         Map<GroupReplica, List<SequenceRef>> owners = new HashMap<>();
-        List<SlotRun> slots = view.topology().slots();
+        List<SlotRun> slots = view.slots();
         for (Asked one : asked) {
             SequenceRef sequence = one.sequence();
             if (sequence != null) {

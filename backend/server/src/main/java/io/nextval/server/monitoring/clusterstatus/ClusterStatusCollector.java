@@ -229,7 +229,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
             leader = replica.leader(); // the leader is too busy or too old a version to report
         }
         int slots = 0;
-        for (SlotRun run : view.topology().slots()) {
+        for (SlotRun run : view.slots()) {
             slots += run.group() == group ? run.lastSlot() - run.firstSlot() + 1 : 0;
         }
         return new GroupReport(

@@ -234,7 +234,7 @@ public final class ClusterSource implements QuerySource {
 
     @Override
     public List<SlotRun> slots() {
-        return view.topology().slots();
+        return view.slots();
     }
 
     @Override

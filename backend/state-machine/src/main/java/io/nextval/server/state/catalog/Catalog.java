@@ -9,7 +9,6 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
-import io.nextval.server.state.SlotRuns;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
@@ -34,10 +33,10 @@ public final class Catalog {
     private static final String DATABASE = "nextval";
 
     private final Nodes nodes = new Nodes();
-    private volatile List<SlotRun> slots = List.of();
+    private final Placement placement = new Placement();
     private final Schemas schemas = new Schemas();
     private final Users users = new Users();
-    private final TaskQueue tasks = new TaskQueue(schemas);
+    private final TaskQueue tasks = new TaskQueue(schemas, placement);
     private long dataBytesMax = Long.MAX_VALUE;
 
     public void setBudget(MemoryBudget budget) {
@@ -61,17 +60,8 @@ public final class Catalog {
         schemas.droppedBlocks().forget(nowMillis);
     }
 
-    public Answer assign(List<SlotRun> runs) {
-        if (!slots.isEmpty()) {
-            return Answers.unchanged("the slots were assigned before");
-        }
-        List<SlotRun> sorted = SlotRuns.sorted(runs);
-        String problem = SlotRuns.problemOf(sorted);
-        if (problem != null) {
-            return Refusals.badSlots(problem);
-        }
-        slots = sorted;
-        return Answers.DONE;
+    public Placement placement() {
+        return placement;
     }
 
     public Nodes nodes() {
@@ -161,6 +151,6 @@ public final class Catalog {
     }
 
     public List<SlotRun> slots() {
-        return slots;
+        return placement.slots();
     }
 }

@@ -53,6 +53,9 @@ public final class CatalogCodec {
         if (version >= SnapshotFormat.WITH_MEMBERS) {
             NodesCodec.write(out, catalog.nodes());
         }
+        if (version >= SnapshotFormat.WITH_TRANSFERS) {
+            PlacementCodec.write(out, catalog.placement());
+        }
     }
 
     public static void read(ByteReader in, int version, Catalog catalog, long logTimeMillis) {
@@ -64,6 +67,9 @@ public final class CatalogCodec {
         TaskQueueCodec.read(in, catalog.tasks(), catalog.schemas());
         if (version >= SnapshotFormat.WITH_MEMBERS) {
             NodesCodec.read(in, catalog.nodes());
+        }
+        if (version >= SnapshotFormat.WITH_TRANSFERS) {
+            PlacementCodec.read(in, catalog.placement());
         }
     }
 
@@ -104,7 +110,7 @@ public final class CatalogCodec {
         }
         String problem = SlotRuns.problemOf(runs);
         in.require(problem == null, problem + ",");
-        catalog.assign(runs);
+        catalog.placement().assign(runs);
     }
 
     private static void readSchemas(ByteReader in, Schemas schemas) {

@@ -8,6 +8,7 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BlockLeases;
 import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.Refusals;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
@@ -49,6 +50,7 @@ public final class TaskQueue {
     private static final long NO_SCHEMA = -1;
 
     private final Schemas schemas;
+    private final Placement placement;
     private final TreeMap<Long, Open> open = new TreeMap<>();
     private final TreeMap<Long, Outcome> outcomes = new TreeMap<>();
     private long lastId;
@@ -65,7 +67,8 @@ public final class TaskQueue {
 
     private volatile boolean hadCreations;
 
-    TaskQueue(Schemas schemas) {
+    TaskQueue(Schemas schemas, Placement placement) {
+        this.placement = placement;
         this.schemas = schemas;
     }
 
@@ -87,6 +90,17 @@ public final class TaskQueue {
         }
         lastId = Math.addExact(lastId, 1);
         putOpen(lastId, new Open(task, caller.unchecked() ? 0 : caller.id(), false));
+        beginNext(nowMillis);
+        return new Answer.Started(lastId);
+    }
+
+    /** Starts a move for which no client waits, unless a task is open. */
+    public Answer begin(Task.MoveSlots move, long nowMillis) {
+        if (!open.isEmpty()) {
+            return Answers.BUSY;
+        }
+        lastId = Math.addExact(lastId, 1);
+        putOpen(lastId, new Open(move, 0, true));
         beginNext(nowMillis);
         return new Answer.Started(lastId);
     }
@@ -133,6 +147,13 @@ public final class TaskQueue {
                 shorten(id, possible);
                 task = open.firstEntry().getValue().task();
                 answer = possible == 0 ? new Answer.Created(0) : null;
+            } else if (task instanceof Task.MoveSlots move && !placement.allows(move)) {
+                answer = Refusals.badSlots("the slot map has changed since the move was planned");
+            } else if (task instanceof Task.RenameSequence rename) {
+                SchemaRef schema = schemas.find(rename.to().schema());
+                if (schema == null || schema.id() != rename.schemaId()) {
+                    answer = CatalogRefusals.unknownSchema(rename.to().schema());
+                }
             }
             if (answer != null) {
                 end(id, answer, nowMillis);
@@ -235,6 +256,9 @@ public final class TaskQueue {
             }
             if (verdict.commit()) {
                 answer = BlockLeases.hold(until, nowMillis, answer);
+            }
+            if (task.task() instanceof Task.Transfer transfer) {
+                placement.decided(id, transfer, findings, verdict.commit());
             }
             setCurrent(task.schemas(), verdict.commit(), answer);
         }

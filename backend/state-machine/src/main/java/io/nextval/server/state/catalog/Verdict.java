@@ -39,8 +39,66 @@ record Verdict(boolean commit, Answer answer) {
             return GrantVerdict.of(grant, findings);
         } else if (task.task() instanceof Task.CreateSequences create) {
             return of(create, findings);
+        } else if (task.task() instanceof Task.RenameSequence rename) {
+            return of(rename, findings);
+        } else if (task.task() instanceof Task.MoveSlots) {
+            return new Verdict(refusalOf(findings).isEmpty(), Answers.DONE);
         }
         return GrantVerdict.of((Task.GrantInSchemas) task.task(), findings);
+    }
+
+    /** Why a group has refused a transfer; empty if none has. */
+    static String refusalOf(List<Finding> findings) {
+        return findings.isEmpty()
+                ? "no group has prepared it"
+                : findings.stream()
+                        .map(Finding::limit)
+                        .filter(limit -> !limit.isEmpty())
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static Verdict of(Task.RenameSequence task, List<Finding> findings) {
+        SequenceName name = new SequenceName(task.from().schema(), task.from().name());
+        for (Finding finding : findings) {
+            if (!finding.names().isEmpty()) {
+                return new Verdict(
+                        false,
+                        task.ifExists()
+                                ? Answers.relationDoesNotExist(name)
+                                : Refusals.unknownRelation(name));
+            } else if (!finding.notOwned().isEmpty()) {
+                return new Verdict(false, AccessRefusals.mustOwn("sequence " + name.name()));
+            } else if (!finding.passedOver().isEmpty()) {
+                return new Verdict(false, taken(task));
+            }
+        }
+        String refusal = refusalOf(findings);
+        return refusal.isEmpty()
+                ? new Verdict(true, Answers.DONE)
+                : new Verdict(
+                        false,
+                        Refusals.rejected(
+                                SqlState.PROGRAM_LIMIT,
+                                "sequence \""
+                                        + name.name()
+                                        + "\" cannot be moved to the group of its new name: "
+                                        + refusal,
+                                "Nothing was changed. While it moves, a sequence needs room for two more copies of its keys, accounts and counters.",
+                                "Ask an operator to give every node a larger heap, or to free memory: \"nextval status\" names the largest consumers."));
+    }
+
+    /** SET SCHEMA to the present schema succeeds and does nothing. */
+    private static Answer taken(Task.RenameSequence task) {
+        if (task.setsSchema() && task.from().equals(task.to())) {
+            return Answers.DONE;
+        }
+        String where = task.setsSchema() ? " in schema \"" + task.to().schema() + '"' : "";
+        return Refusals.rejected(
+                SqlState.DUPLICATE_TABLE,
+                "relation \"" + task.to().name() + "\" already exists" + where,
+                "",
+                "");
     }
 
     /** Decides how many are created, given the names that are free. */

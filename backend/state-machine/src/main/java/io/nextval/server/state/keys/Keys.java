@@ -64,6 +64,9 @@ public final class Keys {
 
     private long sweptAt;
 
+    /** Room that is set aside for the keys of a transfer. */
+    private long reserved;
+
     public Keys(Owners owners) {
         this.owners = owners;
     }
@@ -119,14 +122,25 @@ public final class Keys {
 
     /** Whether there is no room for so many keys. */
     public boolean isFull(int more) {
-        return table.size() + more > StateLimits.KEYS_PER_GROUP_MAX;
+        return table.size() + reserved + more > StateLimits.KEYS_PER_GROUP_MAX;
+    }
+
+    /** Sets room aside for so many keys, instead of what was set aside before. */
+    public void reserve(long count) {
+        reserved = count;
+    }
+
+    /** Gives the key with this hash its tag. */
+    public void putTag(KeyId hash, int history, long tag) {
+        KeyId id = hash.in(history);
+        tags.put(id.high(), id.low(), tag, mark(history, 0));
     }
 
     /** Gives the key with this hash its number, as of a log time. */
     public void put(KeyId hash, int history, long tag, long number, long atMillis) {
         KeyId id = hash.in(history);
         if (tag != NO_TAG) {
-            tags.put(id.high(), id.low(), tag, mark(history, 0));
+            putTag(hash, history, tag);
         }
         int before = table.size();
         table.put(id.high(), id.low(), number, mark(history, atMillis / 1_000));

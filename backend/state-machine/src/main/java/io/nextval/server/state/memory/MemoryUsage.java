@@ -28,7 +28,9 @@ public record MemoryUsage(Map<Kind, Long> byKind) {
         /** Which databases draw from which sequence. */
         DATABASES(false),
         /** The counters of series and periods. */
-        COUNTERS(true);
+        COUNTERS(true),
+        /** Room that is set aside for sequences that come from another group. */
+        TRANSFERS(true);
 
         private final boolean data;
 

@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * For which databases applications draw from the sequences of a group, by the sequence's name. The
@@ -73,6 +75,15 @@ public final class Databases {
         empty = false;
     }
 
+    /** Forgets names that belong to another group from now on. */
+    void removeIf(Predicate<SequenceName> which) {
+        for (SequenceName name : byName.keySet().stream().filter(which).toList()) {
+            List<Use> known = Objects.requireNonNull(byName.remove(name));
+            uses -= known.size();
+            heapBytes -= heapBytes(name, known);
+        }
+    }
+
     private void forgetOldest() {
         Map.Entry<SequenceName, List<Use>> oldest = byName.entrySet().iterator().next();
         List<Use> forgotten = oldest.getValue();
@@ -83,7 +94,7 @@ public final class Databases {
         byName.remove(oldest.getKey());
     }
 
-    private static long end(long seenMillis) {
+    static long end(long seenMillis) {
         return BlockLeases.until(seenMillis, StateLimits.DATABASE_RETENTION_MILLIS);
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * How far the sequences of a group were that were dropped lately, by name. Whoever creates one of
@@ -74,14 +75,21 @@ public final class DroppedNumbers {
     void add(Sequence dropped, long nowMillis, long bytesMax) {
         if (remembers && dropped.isCalled()) {
             long increment = dropped.definition().increment();
-            Reached reached = new Reached(dropped.lastValue(), increment, nowMillis);
-            long allowed = Math.max(heapBytes, bytesMax);
-            Reached before = remove(dropped.name());
-            put(dropped.name(), before == null ? reached : reached.orFarther(before));
-            while (byName.size() > StateLimits.DROPPED_NUMBERS_MAX || heapBytes > allowed) {
-                remove(byName.keySet().iterator().next());
-            }
+            add(dropped.name(), new Reached(dropped.lastValue(), increment, nowMillis), bytesMax);
         }
+    }
+
+    void add(SequenceName name, Reached reached, long bytesMax) {
+        long allowed = Math.max(heapBytes, bytesMax);
+        Reached before = remove(name);
+        put(name, before == null ? reached : reached.orFarther(before));
+        while (byName.size() > StateLimits.DROPPED_NUMBERS_MAX || heapBytes > allowed) {
+            remove(byName.keySet().iterator().next());
+        }
+    }
+
+    void removeIf(Predicate<SequenceName> which) {
+        byName.keySet().stream().filter(which).toList().forEach(this::remove);
     }
 
     /** Adds a name as the newest; false if it was there. */

@@ -20,20 +20,21 @@ final class DroppedSchemas {
     }
 
     void add(long id) {
-        if (contains(id)) {
-            return;
+        addAll(id, id);
+    }
+
+    /** Adds a run that may overlap others. */
+    void addAll(long first, long last) {
+        long from = first;
+        long to = last;
+        for (var run = lastByFirst.floorEntry(to + 1);
+                run != null && run.getValue() >= from - 1;
+                run = lastByFirst.floorEntry(to + 1)) {
+            from = Math.min(from, run.getKey());
+            to = Math.max(to, run.getValue());
+            lastByFirst.remove(run.getKey());
         }
-        long first = id;
-        long last = id;
-        Map.Entry<Long, Long> before = lastByFirst.lowerEntry(id);
-        if (before != null && before.getValue() == id - 1) {
-            first = before.getKey();
-        }
-        Long behind = lastByFirst.remove(id + 1);
-        if (behind != null) {
-            last = behind;
-        }
-        lastByFirst.put(first, last);
+        lastByFirst.put(from, to);
     }
 
     /** Adds a run that touches none of those before. */

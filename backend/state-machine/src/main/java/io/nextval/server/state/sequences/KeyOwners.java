@@ -49,6 +49,13 @@ public final class KeyOwners implements Keys.Owners {
         return sequence.keyHistory();
     }
 
+    /** The keys of a renamed sequence belong to its new id. */
+    void follow(Sequence renamed) {
+        if (renamed.keyHistory() != 0) {
+            ids.put(renamed.keyHistory(), renamed.id());
+        }
+    }
+
     /** Forgets all keys of the sequence. */
     void end(Sequence sequence) {
         if (sequence.keyHistory() != 0) {

@@ -3,7 +3,9 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.GrantChange;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
 import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,9 @@ public final class Locks {
 
     /** All tasks up to this one are over here. */
     private long finishedTask;
+
+    /** The slots that the task takes away from this group, else null. */
+    private Task.@Nullable MoveSlots frozen;
 
     /** What the task changes if it is about privileges, else null. */
     private @Nullable Granting granting;
@@ -60,13 +65,25 @@ public final class Locks {
     void unlock(long finished) {
         task = 0;
         granting = null;
+        frozen = null;
         finishedTask = finished;
         names.clear();
         schemas.clear();
     }
 
+    void freeze(Task.MoveSlots slots) {
+        frozen = slots;
+    }
+
+    boolean isFrozen(int slot) {
+        return frozen != null && frozen.has(slot);
+    }
+
     boolean covers(SequenceName name) {
-        return task != 0 && (names.contains(name) || schemas.containsKey(name.schema()));
+        return task != 0
+                && (names.contains(name)
+                        || schemas.containsKey(name.schema())
+                        || (frozen != null && frozen.has(Slots.of(name.schema(), name.name()))));
     }
 
     /** Whether no numbers can be had of what is locked. A change of privileges lets them go on. */

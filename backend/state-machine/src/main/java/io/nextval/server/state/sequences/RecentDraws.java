@@ -43,6 +43,13 @@ final class RecentDraws {
         this.inDayBefore = inDayBefore;
     }
 
+    /** About the same counts for a group with another log time. */
+    RecentDraws shifted(long fromMillis, long toMillis) {
+        long lastHour = inLastHour(fromMillis);
+        return new RecentDraws(
+                hourOf(toMillis), lastHour, 0, Math.max(0, inLastDay(fromMillis) - lastHour), 0);
+    }
+
     RecentDraws copy() {
         return new RecentDraws(hour, inHour, inHourBefore, earlierInDay, inDayBefore);
     }

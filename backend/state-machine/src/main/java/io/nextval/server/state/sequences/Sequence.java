@@ -320,6 +320,23 @@ public final class Sequence implements Cloneable {
         return altered;
     }
 
+    /**
+     * The same sequence under another name. It takes over the accounts and counters of this one.
+     */
+    Sequence renamed(long newId, SequenceName newName) {
+        Sequence renamed =
+                new Sequence(
+                        newId, newName, definition, lastValue, isCalled, epoch, comment, access);
+        renamed.blockUntilMillis = blockUntilMillis;
+        renamed.draws = draws;
+        renamed.accounts = accounts;
+        renamed.counters = counters;
+        renamed.keyHistory = keyHistory;
+        renamed.keyCount = keyCount;
+        renamed.quota = quota;
+        return renamed;
+    }
+
     /** Whether drivers may reserve values of this sequence. */
     boolean cached() {
         return definition.cache() > 1 && !definition.ordered();

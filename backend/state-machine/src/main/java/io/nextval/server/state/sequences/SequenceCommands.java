@@ -69,7 +69,7 @@ public final class SequenceCommands {
         if (sequence == null) {
             return SequenceRefusals.unknownId(id);
         }
-        return sequence.locked()
+        return sequence.locked() || locks.isFrozen(Slots.ofId(id))
                 ? Answers.BUSY
                 : drawFrom(sequence, choice, command.count(), command.atomic(), caller, nowMillis);
     }
@@ -210,7 +210,8 @@ public final class SequenceCommands {
         if (problem != null) {
             return SequenceRefusals.badDefinition(problem);
         }
-        if (table.size() >= StateLimits.SEQUENCES_PER_GROUP_MAX) {
+        if (table.size() + table.transfers().incomingSize().sequences()
+                >= StateLimits.SEQUENCES_PER_GROUP_MAX) {
             return SequenceRefusals.tooManySequences(table.group());
         }
         if (!table.memory().hasRoom(HeapBytes.sequence(name, definition))) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ import java.util.function.Predicate;
  *
  * <p>An id is {@code counter × 4096 + slot}. Each slot counts its sequences from 1 and never counts
  * backwards, DROP or not, so an id names one incarnation of a sequence for ever; and the counters
- * belong to the slots, so this stays true when a slot has another owner one day.
+ * belong to the slots, and move with them.
  */
 public final class SequenceTable {
     /** The greatest counter whose ids are still positive. */
@@ -59,6 +60,7 @@ public final class SequenceTable {
     private final KeyOwners keyOwners = new KeyOwners(this);
     private final Keys keys = new Keys(keyOwners);
     private final CounterAccess counterAccess = new CounterAccess(this);
+    private final Transfers transfers = new Transfers(this);
     private volatile boolean stamped;
 
     /** Sequences with an option that came after the first release. */
@@ -69,8 +71,8 @@ public final class SequenceTable {
 
     private final Interner interner = new Interner();
 
-    /** The entry that gave the group its first slots, 0 before it. */
-    private long adoptedAtEntry;
+    /** The entry that gave or offered the group its first slots, 0 before it. */
+    private volatile long adoptedAtEntry;
 
     private long commentBytes;
     private long grantCount;
@@ -120,23 +122,43 @@ public final class SequenceTable {
         return counters[slot] < COUNTER_MAX - StateLimits.SEQUENCES_PER_GROUP_MAX;
     }
 
+    /** Drops a sequence. */
     void remove(Sequence sequence, long nowMillis) {
-        SequenceName name = sequence.name();
-        if (byName.remove(name) != sequence || !byId.remove(sequence.id())) {
-            throw new BrokenStateException("sequence " + name + " is not known by name and id");
-        }
+        release(sequence);
+        droppedBlocks.add(sequence.name(), sequence.blockUntilMillis(), nowMillis);
+        droppedNumbers.add(sequence, nowMillis, memory.budget().droppedBytesMax());
+    }
+
+    /** Deletes a sequence with its keys and accounts, and remembers nothing of it. */
+    void release(Sequence sequence) {
+        unlist(sequence);
         keyOwners.end(sequence);
-        memory.remove(sequence);
-        laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
-        commentBytes -= bytes(sequence.comment());
-        grantCount -= sequence.access().grants().size();
         close(sequence.accounts());
         Counters all = sequence.counters();
         if (all != null) {
             all.all().forEach(counter -> close(counter.accounts()));
         }
-        droppedBlocks.add(name, sequence.blockUntilMillis(), nowMillis);
-        droppedNumbers.add(sequence, nowMillis, memory.budget().droppedBytesMax());
+    }
+
+    /** Undoes {@link #put}. */
+    private void unlist(Sequence sequence) {
+        SequenceName name = sequence.name();
+        if (byName.remove(name) != sequence || !byId.remove(sequence.id())) {
+            throw new BrokenStateException("sequence " + name + " is not known by name and id");
+        }
+        memory.remove(sequence);
+        laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
+        commentBytes -= bytes(sequence.comment());
+        grantCount -= sequence.access().grants().size();
+    }
+
+    /** Gives a sequence a name that is free and belongs to this group. */
+    Sequence rename(Sequence sequence, SequenceName name) {
+        unlist(sequence);
+        Sequence renamed = sequence.renamed(nextId(Slots.of(name.schema(), name.name())), name);
+        put(renamed);
+        keyOwners.follow(renamed);
+        return renamed;
     }
 
     /** An altered sequence takes the place of what it was. */
@@ -237,6 +259,13 @@ public final class SequenceTable {
         ownedRuns = SlotRuns.of(owned, group);
     }
 
+    /** Gives up slots that have no sequences left. */
+    void disown(int firstSlot, int lastSlot) {
+        owned.clear(firstSlot, lastSlot + 1);
+        Arrays.fill(counters, firstSlot, lastSlot + 1, 0);
+        ownedRuns = SlotRuns.of(owned, group);
+    }
+
     /** Adds one that was not there before; false if its id or its name was. */
     boolean put(Sequence sequence) {
         memory.add(sequence);
@@ -264,7 +293,8 @@ public final class SequenceTable {
         counters[slot] = counter;
     }
 
-    long adoptedAtEntry() {
+    /** Any thread. */
+    public long adoptedAtEntry() {
         return adoptedAtEntry;
     }
 
@@ -410,6 +440,11 @@ public final class SequenceTable {
         return counterAccess;
     }
 
+    /** What comes from other groups or goes to them. */
+    public Transfers transfers() {
+        return transfers;
+    }
+
     /** Which key got which number. */
     public Keys keys() {
         return keys;
@@ -448,7 +483,7 @@ public final class SequenceTable {
         return locks;
     }
 
-    private static int bytes(@Nullable String comment) {
+    static int bytes(@Nullable String comment) {
         return comment == null ? 0 : comment.getBytes(StandardCharsets.UTF_8).length;
     }
 }

@@ -22,6 +22,7 @@ import io.nextval.wire.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /** The sequences of a snapshot, see {@link SnapshotFormat}. */
 public final class SequenceTableCodec {
@@ -57,11 +58,26 @@ public final class SequenceTableCodec {
         out.writeUnsigned(table.size());
     }
 
-    /**
-     * One sequence, without the pages of its accounts and its counters, which follow; they come by
-     * their ids.
-     */
-    public static void write(ByteWriter out, int version, Sequence sequence, long logTimeMillis) {
+    /** One sequence with its accounts and counters; {@code flush} runs between the parts. */
+    public static <E extends Exception> void write(
+            ByteWriter out,
+            int version,
+            Sequence sequence,
+            long logTimeMillis,
+            CountersCodec.Flush<E> flush)
+            throws E {
+        writeHead(out, version, sequence, logTimeMillis);
+        flush.run();
+        Accounts accounts = sequence.accounts();
+        for (int page = 0; accounts != null && page < accounts.pageCount(); page++) {
+            AccountsCodec.writePage(out, accounts, page);
+            flush.run();
+        }
+        CountersCodec.write(out, version, sequence, flush);
+    }
+
+    private static void writeHead(
+            ByteWriter out, int version, Sequence sequence, long logTimeMillis) {
         out.writeUnsigned(sequence.id());
         out.writeText(sequence.name().schema());
         out.writeText(sequence.name().name());
@@ -181,38 +197,71 @@ public final class SequenceTableCodec {
                 throw in.fail("sequence id " + id + " is out of order");
             }
             before = id;
-            Sequence sequence = readSequence(id);
-            if (version >= SnapshotFormat.WITH_MEMBERS) {
-                sequence.setDraws(RecentDrawsCodec.read(in, logTimeMillis));
-            }
-            if (version >= SnapshotFormat.WITH_KEYS) {
-                int history = (int) in.readUpTo(Integer.MAX_VALUE, "history of keys");
-                in.require(
-                        history == 0 || table.keyOwners().begin(sequence, history),
-                        "a history of keys of two sequences,");
-            }
-            if (version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("has a quota")) {
-                Quota quota =
-                        new Quota(
-                                in.readSigned("quota of keys"), in.readSigned("quota of accounts"));
-                in.require(
-                        Math.min(quota.keys(), quota.accounts()) >= Quota.DEFAULT
-                                && !quota.equals(Quota.DEFAULTS),
-                        "an impossible quota,");
-                sequence.setQuota(quota);
-            }
-            if (sequence.accounts() != null) {
-                readAccounts(sequence, version);
-            }
-            Counters counters = sequence.counters();
-            in.require(
-                    version >= SnapshotFormat.WITH_BUDGET
-                            || sequence.definition().numbering().isNone(),
-                    "series before their version,");
-            if (counters != null) {
-                CountersCodec.read(in, version, table, sequence, counters);
-            }
+            readWhole(id, null, IntUnaryOperator.identity(), version, logTimeMillis);
         }
+    }
+
+    /**
+     * Adds a sequence that another group has written. Its times are still those of that group.
+     *
+     * @param newName replaces its name, and so its id; null to keep both
+     * @param histories gives the history of its keys a number of this group
+     */
+    static Sequence readTransferred(
+            ByteReader in,
+            SequenceTable table,
+            @Nullable SequenceName newName,
+            IntUnaryOperator histories,
+            long logTimeMillis) {
+        long id = in.readUpTo(Long.MAX_VALUE, "sequence id");
+        return new SequenceTableCodec(in, table, Long.MAX_VALUE)
+                .readWhole(
+                        newName == null
+                                ? id
+                                : table.nextId(Slots.of(newName.schema(), newName.name())),
+                        newName,
+                        histories,
+                        SnapshotFormat.WITH_TRANSFERS,
+                        logTimeMillis);
+    }
+
+    private Sequence readWhole(
+            long id,
+            @Nullable SequenceName newName,
+            IntUnaryOperator histories,
+            int version,
+            long logTimeMillis) {
+        Sequence sequence = readSequence(id, newName);
+        if (version >= SnapshotFormat.WITH_MEMBERS) {
+            sequence.setDraws(RecentDrawsCodec.read(in, logTimeMillis));
+        }
+        if (version >= SnapshotFormat.WITH_KEYS) {
+            int history = (int) in.readUpTo(Integer.MAX_VALUE, "history of keys");
+            in.require(
+                    history == 0
+                            || table.keyOwners().begin(sequence, histories.applyAsInt(history)),
+                    "a history of keys of two sequences,");
+        }
+        if (version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("has a quota")) {
+            Quota quota =
+                    new Quota(in.readSigned("quota of keys"), in.readSigned("quota of accounts"));
+            in.require(
+                    Math.min(quota.keys(), quota.accounts()) >= Quota.DEFAULT
+                            && !quota.equals(Quota.DEFAULTS),
+                    "an impossible quota,");
+            sequence.setQuota(quota);
+        }
+        if (sequence.accounts() != null) {
+            readAccounts(sequence, version);
+        }
+        Counters counters = sequence.counters();
+        in.require(
+                version >= SnapshotFormat.WITH_BUDGET || sequence.definition().numbering().isNone(),
+                "series before their version,");
+        if (counters != null) {
+            CountersCodec.read(in, version, table, sequence, counters);
+        }
+        return sequence;
     }
 
     private void readAccounts(Sequence sequence, int version) {
@@ -225,10 +274,10 @@ public final class SequenceTableCodec {
         sequence.setAccounts(accounts);
     }
 
-    private Sequence readSequence(long id) {
+    private Sequence readSequence(long id, @Nullable SequenceName newName) {
         String schema = in.readText(CommandLimits.NAME_BYTES_MAX, "schema name");
         String text = in.readText(CommandLimits.NAME_BYTES_MAX, "sequence name");
-        SequenceName name = new SequenceName(schema, text);
+        SequenceName name = newName == null ? new SequenceName(schema, text) : newName;
         SequenceDefinition definition = DefinitionCodec.read(in);
         long lastValue = in.readSigned("last value");
         boolean isCalled = in.readBoolean("is called");

@@ -74,7 +74,8 @@ public final class TableMemory {
                 + keyBytes()
                 + grantBytes()
                 + table.accountBook().heapBytes()
-                + table.droppedBlocks().heapBytes();
+                + table.droppedBlocks().heapBytes()
+                + table.transfers().reservedBytes();
     }
 
     private long keyBytes() {
@@ -94,6 +95,7 @@ public final class TableMemory {
         bytes.put(Kind.GRANTS, grantBytes());
         bytes.put(Kind.ACCOUNTS, table.accountBook().heapBytes());
         bytes.put(Kind.BLOCKS, table.droppedBlocks().heapBytes());
+        bytes.put(Kind.TRANSFERS, table.transfers().reservedBytes());
         bytes.put(Kind.DROPPED, table.droppedNumbers().heapBytes());
         bytes.put(Kind.DATABASES, table.databases().heapBytes());
     }

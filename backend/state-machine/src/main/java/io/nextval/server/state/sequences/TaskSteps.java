@@ -8,6 +8,7 @@ import io.nextval.server.command.NewSequence;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.SchemaRef;
 import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.SequenceName;
@@ -29,10 +30,17 @@ import java.util.Set;
 public final class TaskSteps {
     private final SequenceTable table;
     private final Locks locks;
+    private final TransferSteps transfers;
 
     public TaskSteps(SequenceTable table, Locks locks) {
         this.table = table;
         this.locks = locks;
+        this.transfers = new TransferSteps(table, locks, this);
+    }
+
+    /** The steps that only slot moves and renames have. */
+    public TransferSteps transfers() {
+        return transfers;
     }
 
     public Answer prepare(PrepareTaskCommand command, long nowMillis) {
@@ -63,13 +71,21 @@ public final class TaskSteps {
                         : contents(nowMillis));
     }
 
-    /** Why nothing can be prepared; null if it can. */
-    private @Nullable Answer refusal(long task, List<Target> sequences) {
+    /** Why it is not this task's turn; null if it is. */
+    @Nullable Answer refusalOfTask(long task) {
         if (task <= locks.finishedTask()) {
             return SequenceRefusals.taskIsOver(task);
         }
-        if (locks.task() != 0 && locks.task() != task) {
-            return SequenceRefusals.otherTask(task, locks.task());
+        return locks.task() != 0 && locks.task() != task
+                ? SequenceRefusals.otherTask(task, locks.task())
+                : null;
+    }
+
+    /** Why nothing can be prepared; null if it can. */
+    private @Nullable Answer refusal(long task, List<Target> sequences) {
+        Answer refusal = refusalOfTask(task);
+        if (refusal != null) {
+            return refusal;
         }
         if (table.ownedRuns().isEmpty()) {
             return Answers.MOVED;
@@ -127,7 +143,7 @@ public final class TaskSteps {
     }
 
     /** Marks what the locks cover, so that a request by id sees it without looking them up. */
-    private void mark(boolean locked) {
+    void mark(boolean locked) {
         for (SequenceName name : locks.names()) {
             Sequence sequence = table.find(name);
             if (sequence != null) {
@@ -143,7 +159,7 @@ public final class TaskSteps {
         return locks.schemas().isEmpty() ? List.of() : table.inSchemas(locks::coversSchema);
     }
 
-    private Finding named(List<Target> targets, long userId, long nowMillis) {
+    Finding named(List<Target> targets, long userId, long nowMillis) {
         List<Target> missing = new ArrayList<>();
         List<Target> notOwned = new ArrayList<>();
         long held = 0;
@@ -188,7 +204,10 @@ public final class TaskSteps {
             return SequenceRefusals.otherTask(command.task(), locks.task());
         }
         Locks.Granting granting = locks.granting();
-        if (granting != null) {
+        Task.Transfer transfer = table.transfers().current();
+        if (transfer != null) {
+            transfers.finish(transfer, command.commit(), nowMillis);
+        } else if (granting != null) {
             of(granting).apply(command.commit() ? locked() : List.of());
         } else if (command.commit()) {
             drop(nowMillis);

@@ -25,6 +25,7 @@ public final class AnswerCodec {
     private static final int CREATED = 8;
     private static final int WARNED = 9;
     private static final int CODED = 10;
+    private static final int MOVED = 11;
 
     private static final int TEXT_BYTES_MAX = 16_384;
 
@@ -70,6 +71,8 @@ public final class AnswerCodec {
             out.writeText(coded.code());
             NoticeText warning = coded.warning();
             write(out, warning == null ? coded.value() : new Answer.Warned(coded.value(), warning));
+        } else if (answer instanceof Answer.Moved) {
+            out.writeByte(MOVED);
         } else if (answer instanceof Answer.Held held) {
             out.writeByte(HELD);
             out.writeUnsigned(held.untilLogMillis());
@@ -120,6 +123,7 @@ public final class AnswerCodec {
             case GRANTED -> readGranted(in, false);
             case GRANTED_WRAPPING -> readGranted(in, true);
             case DONE -> readDone(in);
+            case MOVED -> Answers.MOVED;
             case WARNED -> readWarned(in);
             case CODED -> readCoded(in);
             case REJECTED ->

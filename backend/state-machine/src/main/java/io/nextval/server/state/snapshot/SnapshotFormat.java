@@ -9,14 +9,18 @@ import java.util.zip.CRC32C;
  * What {@link SnapshotWriter} and {@link SnapshotReader} agree on.
  *
  * <pre>
- * snapshot  := "NXVS" | version u8 = 5 to 9 | group | log time | applied entries
+ * snapshot  := "NXVS" | version u8 = 5 to 10 | group | log time | applied entries
  *            | budget, from version 9 on
- *            | catalog | sequences | locks | clients | keys, from version 8 on
+ *            | catalog | sequences | locks | clients | transfers, from version 10 on
+ *            | keys, from version 8 on
  *            | CRC-32C of all before (4 bytes, big-endian)
  * budget    := smallest heap | bytes for data | bytes beside it | ceiling, see MemoryBudget
  *            | did the log have an entry with the wall-clock time
  * catalog   := n, node by id… | n, (first slot, last slot, group) by slot… | schemas | users
- *            | tasks | members, from version 7 on
+ *            | tasks | members, from version 7 on | placement, from version 10 on
+ * placement := groups | wanted groups | are they fixed | leader zone | committed transfers
+ *            | for each group: n, first voter…
+ *            | n, (task id, move, sequences, wall-clock time, refusal) by id…
  * members   := voters per group, see Replicas
  *            | node: joined, zone, leaving, starts, the latest if any; by id…
  *            | n, (incarnation, id) of those that were removed, in that order…
@@ -61,6 +65,9 @@ import java.util.zip.CRC32C;
  * client    := registration | hash and user, see SecretNumber
  *            | last seen | answered below | refused up to
  *            | n, (call, answer) by call…
+ * transfers := balance | is there a transfer, and if so its task
+ *            | is this group its target, and if so the attempt, the size, the reserved bytes,
+ *              whether the copy is complete, and n, (n, bytes of a chunk)…
  * keys      := last history | swept segment, and when in seconds of log time
  *            | n, (id (16 bytes), number (8 bytes), history (4 bytes),
  *              log time of the draw in seconds (4 bytes)) by id…
@@ -94,14 +101,19 @@ public final class SnapshotFormat {
      */
     public static final int WITH_BUDGET = 9;
 
-    static final int VERSION = WITH_BUDGET;
+    /** The first that has added groups, slot moves and renames. */
+    public static final int WITH_TRANSFERS = 10;
+
+    static final int VERSION = WITH_TRANSFERS;
     public static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}
 
     /** The oldest version that can hold the state. */
     public static int versionOf(GroupState state) {
-        if (state.memory().budget().isSet() || state.stamped()) {
+        if (state.sequences().transfers().known()) {
+            return WITH_TRANSFERS;
+        } else if (state.memory().budget().isSet() || state.stamped()) {
             return WITH_BUDGET;
         } else if (state.knowsKeys()) {
             return WITH_KEYS;

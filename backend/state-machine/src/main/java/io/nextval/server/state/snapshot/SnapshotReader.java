@@ -48,6 +48,9 @@ public final class SnapshotReader {
         LocksCodec.read(in, state.locks(), state.sequences());
         state.steps().restored();
         ClientTableCodec.read(in, state.clients(), logTimeMillis);
+        if (version >= SnapshotFormat.WITH_TRANSFERS) {
+            state.sequences().transfers().read(in);
+        }
         if (version >= SnapshotFormat.WITH_KEYS) {
             Keys keys = state.sequences().keys();
             int count = KeysCodec.readBefore(in, keys, logTimeMillis);

@@ -1,8 +1,6 @@
 package io.nextval.server.state.snapshot;
 
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.accounts.AccountsCodec;
 import io.nextval.server.state.catalog.CatalogCodec;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.clients.ClientTableCodec;
@@ -10,13 +8,13 @@ import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.KeysCodec;
 import io.nextval.server.state.memory.MemoryBudget;
-import io.nextval.server.state.sequences.CountersCodec;
 import io.nextval.server.state.sequences.LocksCodec;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.SequenceTableCodec;
 import io.nextval.wire.codec.ByteWriter;
 
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -38,6 +36,8 @@ public final class SnapshotWriter {
     private final ByteWriter before;
     private final PagedTable.View<Sequence> sequences;
     private final ByteWriter behind;
+    private final List<byte[]> chunks;
+    private final ByteWriter beforeKeys = writer(64);
     private final KeyTable.View keys;
     private final KeyTable.View tags;
 
@@ -67,8 +67,12 @@ public final class SnapshotWriter {
         SequenceTableCodec.writeBehind(behind, version, table);
         LocksCodec.write(behind, state.locks());
         ClientTableCodec.write(behind, clients);
+        chunks =
+                version >= SnapshotFormat.WITH_TRANSFERS
+                        ? table.transfers().write(behind)
+                        : List.of();
         if (version >= SnapshotFormat.WITH_KEYS) {
-            KeysCodec.writeBefore(behind, table.keys());
+            KeysCodec.writeBefore(beforeKeys, table.keys());
         }
         keys = table.keys().table().view();
         tags = table.keys().tags().view();
@@ -92,19 +96,17 @@ public final class SnapshotWriter {
         CRC32C checksum = new CRC32C();
         long bytes = write(before, checksum, out);
         ByteWriter piece = writer(PIECE_BYTES + PIECE_BYTES / 8);
-        for (Sequence sequence : sequences) {
-            SequenceTableCodec.write(piece, version, sequence, logTimeMillis);
-            bytes += writeFull(piece, checksum, out);
-            Accounts accounts = sequence.accounts();
-            for (int page = 0; accounts != null && page < accounts.pageCount(); page++) {
-                AccountsCodec.writePage(piece, accounts, page);
-                bytes += writeFull(piece, checksum, out);
-            }
-            bytes += writeCounters(sequence, piece, checksum, out);
-        }
+        bytes += writeSequences(piece, checksum, out);
         bytes += write(piece, checksum, out);
         bytes += write(behind, checksum, out);
         piece.clear();
+        for (byte[] chunk : chunks) {
+            piece.writeUnsigned(chunk.length);
+            piece.writeBytes(chunk);
+            bytes += write(piece, checksum, out);
+            piece.clear();
+        }
+        bytes += write(beforeKeys, checksum, out);
         bytes += writeKeys(keys, piece, checksum, out);
         if (tags.size() > 0) {
             piece.writeUnsigned(tags.size());
@@ -114,11 +116,17 @@ public final class SnapshotWriter {
         return bytes + write(piece, checksum, out);
     }
 
-    private <E extends Exception> long writeCounters(
-            Sequence sequence, ByteWriter piece, CRC32C checksum, Sink<E> out) throws E {
+    private <E extends Exception> long writeSequences(
+            ByteWriter piece, CRC32C checksum, Sink<E> out) throws E {
         long[] bytes = {0};
-        CountersCodec.write(
-                piece, version, sequence, () -> bytes[0] += writeFull(piece, checksum, out));
+        for (Sequence sequence : sequences) {
+            SequenceTableCodec.write(
+                    piece,
+                    version,
+                    sequence,
+                    logTimeMillis,
+                    () -> bytes[0] += writeFull(piece, checksum, out));
+        }
         return bytes[0];
     }
 

@@ -1,0 +1,47 @@
+package io.nextval.server.command;
+
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * The first step of a {@link Task.Transfer}: the source group stops serving what it is to give
+ * away. Only the end of the task lifts the freeze. Idempotent.
+ *
+ * @param userId who must own a sequence that is renamed; 0 if nobody needs to
+ */
+public record FreezeCommand(long task, Task.Transfer transfer, long userId) implements Command {
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.FREEZE;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.STAMPS;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.SEQUENCER;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        out.writeSigned(task);
+        TaskCodec.write(out, transfer);
+        out.writeUnsigned(userId);
+    }
+
+    static FreezeCommand read(ByteReader in) {
+        return new FreezeCommand(
+                CommandFields.readTask(in),
+                TaskCodec.readTransfer(in),
+                in.readUpTo(Privileges.USER_ID_MAX, "user id"));
+    }
+}

@@ -1,0 +1,37 @@
+package io.nextval.server.command;
+
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/** Sets how many groups should own slots, unless an operator has fixed the number. Idempotent. */
+public record PlanGroupsCommand(int groups) implements Command {
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.PLAN_GROUPS;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.STAMPS;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.CATALOG;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        out.writeSigned(groups);
+    }
+
+    static PlanGroupsCommand read(ByteReader in) {
+        return new PlanGroupsCommand(CommandFields.readInt(in, "groups"));
+    }
+}

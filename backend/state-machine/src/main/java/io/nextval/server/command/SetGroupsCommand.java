@@ -1,0 +1,46 @@
+package io.nextval.server.command;
+
+import io.nextval.wire.Ticket;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * {@code ALTER CLUSTER SET GROUPS}.
+ *
+ * @param groups how many groups should own slots; {@link #AUTOMATIC} lets the number follow the
+ *     nodes
+ */
+public record SetGroupsCommand(Ticket ticket, int groups) implements Command.Ticketed {
+    public static final int AUTOMATIC = 0;
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.SET_GROUPS;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.STAMPS;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.CATALOG;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        CommandFields.writeTicket(out, ticket);
+        out.writeSigned(groups);
+    }
+
+    static SetGroupsCommand read(ByteReader in) {
+        return new SetGroupsCommand(
+                CommandFields.readTicket(in), CommandFields.readInt(in, "groups"));
+    }
+}

@@ -1,0 +1,48 @@
+package io.nextval.server.command;
+
+import io.nextval.wire.Ticket;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+/**
+ * {@code ALTER CLUSTER SET LEADER ZONE}.
+ *
+ * @param zone the zone whose nodes should lead; empty for any
+ */
+public record SetLeaderZoneCommand(Ticket ticket, String zone) implements Command.Ticketed {
+    public SetLeaderZoneCommand {
+        Texts.check("zone", zone, CommandLimits.NODE_TEXT_BYTES_MAX);
+    }
+
+    @Override
+    public CommandTag tag() {
+        return CommandTag.SET_LEADER_ZONE;
+    }
+
+    @Override
+    public Feature feature() {
+        return Feature.STAMPS;
+    }
+
+    @Override
+    public GroupKind groupKind() {
+        return GroupKind.CATALOG;
+    }
+
+    @Override
+    public <R> R accept(CommandHandler<R> handler) {
+        return handler.apply(this);
+    }
+
+    @Override
+    public void writeBody(ByteWriter out) {
+        CommandFields.writeTicket(out, ticket);
+        out.writeText(zone);
+    }
+
+    static SetLeaderZoneCommand read(ByteReader in) {
+        return new SetLeaderZoneCommand(
+                CommandFields.readTicket(in),
+                in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "zone"));
+    }
+}

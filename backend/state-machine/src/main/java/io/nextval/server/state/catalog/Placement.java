@@ -1,0 +1,208 @@
+package io.nextval.server.state.catalog;
+
+import io.nextval.server.command.Finding;
+import io.nextval.server.command.SetGroupsCommand;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.Refusals;
+import io.nextval.server.state.SlotRuns;
+import io.nextval.server.state.Slots;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.access.AccessRefusals;
+import io.nextval.server.state.access.Caller;
+import io.nextval.server.state.view.MoveInfo;
+import io.nextval.sql.SqlState;
+import io.nextval.wire.SlotRun;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Which groups exist, which of them owns each slot, and where the operator wants them. Changed by
+ * the applying thread only; any thread may call the accessors.
+ *
+ * <p>A group is never deleted. One that has lost all its slots still answers the retries of its
+ * clients, and gets slots again when the cluster grows.
+ */
+public final class Placement {
+    private volatile List<SlotRun> slots = List.of();
+    private volatile int groups;
+    private volatile int wanted;
+    private volatile boolean fixed;
+    private volatile String leaderZone = "";
+    private volatile Map<Integer, List<String>> firstVoters = Map.of();
+    private volatile List<MoveInfo> moves = List.of();
+    private volatile long transfers;
+    private long wallMillis;
+
+    /** The slot map, by slot; empty before the cluster has one. */
+    public List<SlotRun> slots() {
+        return slots;
+    }
+
+    /** How many sequencer groups exist, with or without slots. They are numbered from 1. */
+    public int groups() {
+        return groups;
+    }
+
+    /** Groups 1 to this number should share the slots; 0 before there is a slot map. */
+    public int wantedGroups() {
+        return wanted;
+    }
+
+    /** Whether an operator has set {@link #wantedGroups}. */
+    public boolean fixed() {
+        return fixed;
+    }
+
+    /** The zone whose nodes should lead; empty for any. */
+    public String leaderZone() {
+        return leaderZone;
+    }
+
+    /** The peer ids with which a group starts; empty for a group from the bootstrap. */
+    public List<String> firstVoters(int group) {
+        return firstVoters.getOrDefault(group, List.of());
+    }
+
+    /** The latest slot moves, the oldest first. */
+    public List<MoveInfo> moves() {
+        return moves;
+    }
+
+    /** How many slot moves and renames were ever committed. */
+    public long transfers() {
+        return transfers;
+    }
+
+    /** Sets the wall-clock time of the entry that is applied. */
+    public void at(long millis) {
+        wallMillis = millis;
+    }
+
+    public Answer assign(List<SlotRun> runs) {
+        if (!slots.isEmpty()) {
+            return Answers.unchanged("the slots were assigned before");
+        }
+        List<SlotRun> sorted = SlotRuns.sorted(runs);
+        String problem = SlotRuns.problemOf(sorted);
+        if (problem != null) {
+            return Refusals.badSlots(problem);
+        }
+        if (groups == 0) {
+            groups = sorted.stream().mapToInt(SlotRun::group).max().orElse(0);
+            wanted = fixed ? wanted : groups;
+        }
+        slots = sorted;
+        return Answers.DONE;
+    }
+
+    public Answer addGroup(int group, List<String> voters) {
+        if (slots.isEmpty()
+                || group != groups + 1
+                || group > StateLimits.GROUPS_MAX
+                || voters.isEmpty()) {
+            return Answers.unchanged("group " + group + " cannot be added");
+        }
+        putFirstVoters(group, voters);
+        groups = group;
+        return Answers.DONE;
+    }
+
+    public Answer plan(int number) {
+        if (!fixed && !slots.isEmpty() && number >= 1 && number <= StateLimits.GROUPS_MAX) {
+            wanted = number;
+        }
+        return Answers.DONE;
+    }
+
+    public Answer setGroups(int number, Caller caller) {
+        if (!caller.unchecked()) {
+            return AccessRefusals.deniedCluster();
+        } else if (number < 0 || number > StateLimits.GROUPS_MAX) {
+            return badGroups(number);
+        }
+        fixed = number != SetGroupsCommand.AUTOMATIC;
+        wanted = fixed ? number : wanted;
+        return Answers.DONE;
+    }
+
+    /** The refusal of a number of groups that is out of range. */
+    public static Answer.Rejected badGroups(long number) {
+        return Refusals.rejected(
+                SqlState.INVALID_PARAMETER_VALUE,
+                "GROUPS must be between 1 and " + StateLimits.GROUPS_MAX + ", not " + number,
+                "",
+                "SET GROUPS DEFAULT lets the number of groups follow the number of nodes.");
+    }
+
+    public Answer setLeaderZone(String zone, Caller caller) {
+        if (!caller.unchecked()) {
+            return AccessRefusals.deniedCluster();
+        }
+        leaderZone = zone;
+        return Answers.DONE;
+    }
+
+    /** Whether the source owns all slots of the move, and the target exists. */
+    boolean allows(Task.MoveSlots move) {
+        return move.to() <= groups
+                && IntStream.rangeClosed(move.firstSlot(), move.lastSlot())
+                        .allMatch(slot -> Slots.owner(slots, slot) == move.from());
+    }
+
+    /** Records the decision on a transfer. This is the moment at which slots change their owner. */
+    void decided(long id, Task.Transfer transfer, List<Finding> findings, boolean commit) {
+        transfers = commit ? transfers + 1 : transfers;
+        if (transfer instanceof Task.MoveSlots move) {
+            if (commit) {
+                slots = SlotRuns.moved(slots, move);
+            }
+            long sequences = findings.isEmpty() ? 0 : findings.get(0).count();
+            addMove(
+                    new MoveInfo(
+                            id,
+                            move,
+                            sequences,
+                            wallMillis,
+                            commit ? "" : Verdict.refusalOf(findings)));
+        }
+    }
+
+    /**
+     * Replaces the groups and the slot map of a state that is taken out of its log to begin another
+     * cluster, in which all these groups exist from the start.
+     */
+    public void recover(int existing, List<SlotRun> map) {
+        groups = existing;
+        firstVoters = Map.of();
+        slots = SlotRuns.sorted(map);
+    }
+
+    void addMove(MoveInfo move) {
+        List<MoveInfo> latest = new ArrayList<>(moves);
+        latest.add(move);
+        moves =
+                List.copyOf(
+                        latest.subList(
+                                Math.max(0, latest.size() - StateLimits.MOVES_MAX), latest.size()));
+    }
+
+    void putFirstVoters(int group, List<String> voters) {
+        Map<Integer, List<String>> all = new HashMap<>(firstVoters);
+        all.put(group, voters);
+        firstVoters = Map.copyOf(all);
+    }
+
+    void restore(int existing, int wantedGroups, boolean isFixed, String zone, long committed) {
+        groups = existing;
+        wanted = wantedGroups;
+        fixed = isFixed;
+        leaderZone = zone;
+        transfers = committed;
+    }
+}

@@ -1,0 +1,163 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.DroppedBlocks;
+import io.nextval.server.state.KeyId;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.keys.Keys;
+import io.nextval.server.state.memory.MemoryBudget;
+import io.nextval.wire.codec.ByteReader;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Installs what a {@link TransferWriter} has exported. The applying thread only.
+ *
+ * <p>The log times of two groups are not comparable, and each group numbers the histories of keys
+ * itself. So times arrive as durations, which start again now, and keys are mixed with a new
+ * history. Nothing expires earlier than it would have in the source.
+ */
+final class TransferReader {
+    private final ByteReader in;
+    private final SequenceTable table;
+    private final long nowMillis;
+    private final long sourceMillis;
+
+    /** The histories of this group, by those of the source. */
+    private final Map<Integer, Integer> histories = new HashMap<>();
+
+    TransferReader(ByteBuffer export, SequenceTable table, long nowMillis) {
+        this.in =
+                new ByteReader(
+                        export,
+                        problem -> new BrokenStateException("transferred state: " + problem));
+        this.table = table;
+        this.nowMillis = nowMillis;
+        this.sourceMillis = unsigned("log time");
+    }
+
+    void install(Task.Transfer transfer) {
+        if (transfer instanceof Task.MoveSlots move) {
+            readSlots(move);
+        }
+        SequenceName newName =
+                transfer instanceof Task.RenameSequence rename
+                        ? TransferSteps.name(rename.to())
+                        : null;
+        for (long left = unsigned("sequence count"); left > 0; left--) {
+            readSequence(newName);
+        }
+        Keys keys = table.keys();
+        readKeys(
+                (hash, history, number, seconds) -> {
+                    // Both times are rounded down, so the difference may be a second too long.
+                    long age = Math.max(0, sourceMillis / 1_000 - seconds - 1);
+                    keys.put(hash, history, Keys.NO_TAG, number, (nowMillis / 1_000 - age) * 1_000);
+                });
+        readKeys((hash, history, tag, unused) -> keys.putTag(hash, history, tag));
+        in.require(in.remaining() == 0, in.remaining() + " bytes too many");
+    }
+
+    private void readSequence(@Nullable SequenceName newName) {
+        Sequence sequence =
+                SequenceTableCodec.readTransferred(
+                        in,
+                        table,
+                        newName,
+                        history ->
+                                histories.computeIfAbsent(history, h -> table.keys().nextHistory()),
+                        sourceMillis);
+        sequence.setBlockUntilMillis(after(sequence.heldFor(sourceMillis)));
+        inheritBlocks(table, sequence);
+        RecentDraws draws = sequence.draws();
+        sequence.setDraws(draws == null ? null : draws.shifted(sourceMillis, nowMillis));
+    }
+
+    /** Drivers may still have blocks of an earlier sequence with this name. */
+    static void inheritBlocks(SequenceTable table, Sequence sequence) {
+        sequence.setBlockUntilMillis(
+                Math.max(
+                        sequence.blockUntilMillis(),
+                        table.droppedBlocks().untilMillis(sequence.name())));
+    }
+
+    private interface KeySink {
+        void take(KeyId hash, int history, long value, long seconds);
+    }
+
+    private void readKeys(KeySink sink) {
+        for (long history = unsigned("history"); history != 0; history = unsigned("history")) {
+            sink.take(
+                    new KeyId(in.readFixedLong("key"), in.readFixedLong("key")),
+                    Objects.requireNonNull(histories.get((int) history)),
+                    in.readSigned("value of a key"),
+                    in.readSigned("time of a key"));
+        }
+    }
+
+    /** The names of dropped sequences and of databases are kept for their whole time again. */
+    private void readSlots(Task.MoveSlots move) {
+        table.own(move.firstSlot(), move.lastSlot());
+        for (int slot = move.firstSlot(); slot <= move.lastSlot(); slot++) {
+            table.setCounter(slot, unsigned("slot counter"));
+        }
+        for (long left = unsigned("dropped schema run count"); left > 0; left--) {
+            table.locks().dropped().addAll(unsigned("schema id"), unsigned("schema id"));
+        }
+        DroppedBlocks<SequenceName> blocks = table.droppedBlocks();
+        blocks.setAllUntilMillis(Math.max(blocks.allUntilMillis(), readUntil()));
+        readNames(name -> blocks.add(name, readUntil(), nowMillis));
+        MemoryBudget budget = table.memory().budget();
+        table.droppedNumbers().remember();
+        readNames(
+                name ->
+                        table.droppedNumbers()
+                                .add(
+                                        name,
+                                        new DroppedNumbers.Reached(
+                                                in.readSigned("last value"),
+                                                in.readSigned("increment"),
+                                                nowMillis),
+                                        budget.droppedBytesMax()));
+        Databases databases = table.databases();
+        databases.setForgottenUntilMillis(Math.max(databases.forgottenUntilMillis(), readUntil()));
+        readNames(
+                name -> {
+                    for (long left = unsigned("database count"); left > 0; left--) {
+                        databases.add(name, text(), false, nowMillis, budget.databaseBytesMax());
+                    }
+                });
+    }
+
+    private void readNames(Consumer<SequenceName> readValue) {
+        for (long left = unsigned("name count"); left > 0; left--) {
+            readValue.accept(new SequenceName(text(), text()));
+        }
+    }
+
+    private long readUntil() {
+        return after(unsigned("time left"));
+    }
+
+    /** The log time after a duration; 0, which stands for never, if there is none. */
+    private long after(long millis) {
+        return millis == 0 ? 0 : BlockLeases.until(nowMillis, millis);
+    }
+
+    private long unsigned(String what) {
+        return in.readUpTo(Long.MAX_VALUE, what);
+    }
+
+    private String text() {
+        return in.readText(CommandLimits.NAME_BYTES_MAX, "name");
+    }
+}

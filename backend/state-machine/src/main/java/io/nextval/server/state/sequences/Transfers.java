@@ -1,0 +1,166 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.ChunkCommand;
+import io.nextval.server.command.Task;
+import io.nextval.server.command.TaskCodec;
+import io.nextval.server.command.TransferSize;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * A group's state in the transfer that is under way, see {@link
+ * io.nextval.server.state.TransferProtocol}. The applying thread only, except where a method says
+ * that any thread may call it.
+ */
+public final class Transfers {
+    private final SequenceTable table;
+
+    private volatile boolean known;
+    private long balance;
+
+    /** The transfer of the task that holds the locks; null if it has none. */
+    private Task.@Nullable Transfer current;
+
+    /** Null unless this group is the target of that transfer, and another group its source. */
+    private @Nullable Incoming incoming;
+
+    /** The copy that a target receives. */
+    static final class Incoming {
+        long attempt;
+        TransferSize size = TransferSize.NONE;
+        long reservedBytes;
+        boolean complete;
+        final List<byte[]> chunks = new ArrayList<>();
+
+        int checksum() {
+            CRC32C crc = new CRC32C();
+            chunks.forEach(crc::update);
+            return (int) crc.getValue();
+        }
+
+        /** Joins the chunks, and lets go of them. */
+        ByteBuffer take() {
+            ByteBuffer all = ByteBuffer.allocate(chunks.stream().mapToInt(c -> c.length).sum());
+            chunks.forEach(all::put);
+            chunks.clear();
+            return all.flip();
+        }
+    }
+
+    Transfers(SequenceTable table) {
+        this.table = table;
+    }
+
+    /** Whether the log had a command about groups or transfers. Any thread. */
+    public boolean known() {
+        return known;
+    }
+
+    public void setKnown() {
+        known = true;
+    }
+
+    /**
+     * Each committed transfer adds a number to the balance of its source, and subtracts it from
+     * that of its target. So states of all groups, read at different moments, have each sequence
+     * exactly once if their balances add up to 0.
+     */
+    public long balance() {
+        return balance;
+    }
+
+    /** For states that are taken out of their logs and made to agree. */
+    public void resetBalance() {
+        balance = 0;
+    }
+
+    void count(long task, int sign) {
+        long mixed = task * 0x9E37_79B9_7F4A_7C15L;
+        balance += sign * ((mixed ^ (mixed >>> 31)) * 0xBF58_476D_1CE4_E5B9L);
+    }
+
+    /** The transfer of the task that holds the locks; null if it has none. */
+    public Task.@Nullable Transfer current() {
+        return current;
+    }
+
+    /** Whether this group holds the complete copy of a transfer that it has not finished. */
+    public boolean hasCompleteCopy() {
+        return incoming != null && incoming.complete;
+    }
+
+    @Nullable Incoming incoming() {
+        return incoming;
+    }
+
+    TransferSize incomingSize() {
+        return incoming == null ? TransferSize.NONE : incoming.size;
+    }
+
+    long reservedBytes() {
+        return incoming == null ? 0 : incoming.reservedBytes;
+    }
+
+    /** Sets the transfer, and with it the frozen slots and the reserved room. */
+    void set(Task.@Nullable Transfer transfer, @Nullable Incoming copy) {
+        current = transfer;
+        incoming = copy;
+        if (transfer instanceof Task.MoveSlots move && move.from() == table.group()) {
+            table.locks().freeze(move);
+        }
+        table.keys().reserve(incomingSize().keys());
+        table.reserveGrants(incomingSize().grants());
+    }
+
+    /** Writes the part of a snapshot before the chunks, and returns those. */
+    public List<byte[]> write(ByteWriter out) {
+        out.writeSigned(balance);
+        out.writeBoolean(current != null);
+        if (current == null) {
+            return List.of();
+        }
+        TaskCodec.write(out, current);
+        out.writeBoolean(incoming != null);
+        if (incoming == null) {
+            return List.of();
+        }
+        out.writeSigned(incoming.attempt);
+        incoming.size.write(out);
+        out.writeUnsigned(incoming.reservedBytes);
+        out.writeBoolean(incoming.complete);
+        out.writeUnsigned(incoming.chunks.size());
+        return List.copyOf(incoming.chunks);
+    }
+
+    /** Reads the same with the chunks, after the locks. */
+    public void read(ByteReader in) {
+        known = true;
+        balance = in.readSigned("balance of transfers");
+        if (!in.readBoolean("has a transfer")) {
+            return;
+        }
+        in.require(table.locks().task() != 0, "a transfer without a task,");
+        Task.Transfer transfer = TaskCodec.readTransfer(in);
+        Incoming copy = in.readBoolean("is the target") ? new Incoming() : null;
+        if (copy != null) {
+            copy.attempt = in.readSigned("attempt");
+            copy.size = TransferSize.read(in);
+            copy.reservedBytes = in.readUpTo(Long.MAX_VALUE / 2, "reserved bytes");
+            copy.complete = in.readBoolean("is the copy complete");
+            int count = in.readCount(Integer.MAX_VALUE, 1, "chunk count");
+            for (int i = 0; i < count; i++) {
+                copy.chunks.add(
+                        in.readBytes(
+                                in.readCount(ChunkCommand.BYTES_MAX, 1, "chunk length"), "chunk"));
+            }
+        }
+        set(transfer, copy);
+    }
+}
