@@ -1,5 +1,6 @@
 package io.nextval.server.cluster;
 
+import io.nextval.server.cluster.bootstrap.SlotAssigner;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;
 
@@ -23,11 +24,13 @@ final class GroupHealthProbe {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final GroupReplica replica;
+    private final GroupReplica catalog;
     private @Nullable CompletableFuture<Boolean> latest;
     private long answeredNanos;
     private volatile boolean caughtUp;
 
-    GroupHealthProbe(GroupReplica replica) {
+    GroupHealthProbe(GroupReplica replica, GroupReplica catalog) {
+        this.catalog = catalog;
         this.replica = replica;
     }
 
@@ -62,7 +65,7 @@ final class GroupHealthProbe {
             return known;
         }
         CompletableFuture<Boolean> asked =
-                replica.read(GroupHealthProbe::hasSlots)
+                replica.read(this::hasSlots)
                         .whenComplete((slots, failure) -> answered(failure == null && slots));
         latest = asked;
         return asked;
@@ -81,9 +84,8 @@ final class GroupHealthProbe {
         answeredNanos = System.nanoTime();
     }
 
-    private static boolean hasSlots(GroupState state) {
-        return !(state.group() == GroupState.CATALOG_GROUP ? state.slots() : state.ownedSlots())
-                .isEmpty();
+    private boolean hasSlots(GroupState state) {
+        return state.hadSlots() || !SlotAssigner.awaitsSlots(state, catalog.state().slots());
     }
 
     private String name() {

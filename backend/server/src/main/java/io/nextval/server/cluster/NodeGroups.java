@@ -9,6 +9,7 @@ import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.LostDirectoryMessages;
 import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.cluster.groups.GroupController;
 import io.nextval.server.cluster.leadership.LeadershipTransfer;
 import io.nextval.server.cluster.leadership.TransferCandidates;
 import io.nextval.server.cluster.membership.MembershipController;
@@ -57,6 +58,7 @@ public final class NodeGroups implements AutoCloseable {
     private final PeerStatusExchange others;
     private @Nullable MaintenanceLoop maintenance;
     private @Nullable TwoPhaseCommitCoordinator coordinator;
+    private @Nullable GroupController groupController;
 
     /** Locks the data directory; TLS between the nodes is as the configuration says. */
     public NodeGroups(NodeConfig config, Consumer<StartupException> fatal) {
@@ -203,6 +205,7 @@ public final class NodeGroups implements AutoCloseable {
                         fatal);
         TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
         coordinator = running;
+        groupController = new GroupController(opened, belongs, directory, running);
         return new ClusterView(opened, config, config.id(), running, others);
     }
 
@@ -248,6 +251,7 @@ public final class NodeGroups implements AutoCloseable {
                 known == null ? config.id() : known.peerId(),
                 known == null ? null : known.clusterId(),
                 known == null ? 0 : known.groups(),
+                known == null ? Map.of() : known.firstVoters(),
                 directory.raft(),
                 port,
                 nodes,
@@ -307,6 +311,9 @@ public final class NodeGroups implements AutoCloseable {
     @Override
     public void close() {
         others.close();
+        if (groupController != null) {
+            groupController.close();
+        }
         if (coordinator != null) {
             coordinator.close();
         }

@@ -2,6 +2,7 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.consensus.raft.GroupReplica;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +26,8 @@ final class Readiness {
 
     private static final String DISK_OVERDUE = "an fsync on the disk of this node is overdue";
 
-    private final List<GroupHealthProbe> groups;
+    private final List<GroupReplica> replicas;
+    private final List<GroupHealthProbe> known = new ArrayList<>();
     private final BooleanSupplier diskOverdue;
     private volatile boolean wasReady;
 
@@ -34,7 +36,15 @@ final class Readiness {
 
     Readiness(List<GroupReplica> replicas, BooleanSupplier diskOverdue) {
         this.diskOverdue = diskOverdue;
-        groups = replicas.stream().map(GroupHealthProbe::new).toList();
+        this.replicas = replicas;
+    }
+
+    /** A probe for each group, including those that were added since the last call. */
+    private synchronized List<GroupHealthProbe> groups() {
+        while (known.size() < replicas.size()) {
+            known.add(new GroupHealthProbe(replicas.get(known.size()), replicas.get(0)));
+        }
+        return List.copyOf(known);
     }
 
     /** Why clients of this node cannot draw numbers from every group right now. */
@@ -60,13 +70,14 @@ final class Readiness {
 
     /** As {@link #notReady}, once every group has answered since this node started. */
     CompletableFuture<String> notStarted() {
-        return groups.stream().allMatch(GroupHealthProbe::hasCaughtUp) ? notReady() : missing();
+        return groups().stream().allMatch(GroupHealthProbe::hasCaughtUp) ? notReady() : missing();
     }
 
     private boolean isReady(List<CompletableFuture<String>> completed) {
         boolean quorum = completed.stream().anyMatch(probe -> probe.join().isEmpty());
         if (!wasReady) {
-            List<GroupHealthProbe> awaited = groups.stream().filter(g -> !g.hasCaughtUp()).toList();
+            List<GroupHealthProbe> awaited =
+                    groups().stream().filter(g -> !g.hasCaughtUp()).toList();
             long now = System.nanoTime();
             if (!quorum || awaited.stream().anyMatch(GroupHealthProbe::hasLeader)) {
                 behindNanos = now;
@@ -80,7 +91,7 @@ final class Readiness {
     /** Every probe also advances the first wait, which must not depend on how often it is asked. */
     private List<CompletableFuture<String>> probe() {
         List<CompletableFuture<String>> probes =
-                groups.stream().map(GroupHealthProbe::missing).toList();
+                groups().stream().map(GroupHealthProbe::missing).toList();
         if (!wasReady) {
             var unused = all(probes).thenRun(() -> isReady(probes));
         }

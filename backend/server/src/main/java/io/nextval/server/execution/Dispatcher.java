@@ -24,6 +24,7 @@ import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.monitoring.instruments.Events;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.StateLimits;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
@@ -282,7 +283,15 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             int group, Command command, AnswerMessages messages, int requestId, Replies replies) {
         GroupReplica replica = view.replica(group);
         if (replica == null) {
-            replies.reply(requestId, new Redirect(RedirectReason.MOVED, group, ""));
+            // This node may be about to create the group. After MOVED, a client would take a new
+            // request id, although the group's leader may have executed an earlier attempt.
+            boolean possible = group > 0 && group <= StateLimits.GROUPS_MAX;
+            replies.reply(
+                    requestId,
+                    new Redirect(
+                            possible ? RedirectReason.NOT_LEADER : RedirectReason.MOVED,
+                            group,
+                            ""));
             return;
         }
         if (view.fullWithoutBudget()

@@ -177,7 +177,10 @@ final class WireProposal implements Proposal {
         } else if (answer instanceof Answer.Rejected r) {
             return failure(r);
         } else if (answer instanceof Answer.Moved) {
-            return new Redirect(RedirectReason.MOVED, replica.group(), "");
+            // For a call with a key, this node chose the group, and chooses again at the retry.
+            return command instanceof Command.Ticketed
+                    ? new Redirect(RedirectReason.MOVED, replica.group(), "")
+                    : notReady();
         } else if (answer instanceof Answer.Busy) {
             return notReady();
         } else if (answer instanceof Answer.Expired) {

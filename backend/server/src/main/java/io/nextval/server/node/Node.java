@@ -144,7 +144,7 @@ public final class Node implements AutoCloseable {
         }
         auditStart(groups, listener);
         ClusterView joined = groups.join(listener.address(), http.address(), closing::get);
-        meters.join(joined.replicas().stream().map(GroupReplica::meters).toList());
+        meters.join(() -> joined.replicas().stream().map(GroupReplica::meters).toList());
         meters.slowCalls().nameBy((group, id) -> sequenceName(joined, group, id));
         opened(new BudgetController(joined));
         ClusterStatusCollector clusterStatus =

@@ -46,6 +46,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * The replicated state of one group: a pure function of the entries that were applied to it. Used
@@ -290,6 +291,12 @@ public final class GroupState {
      */
     public long transferBalance() {
         return sequences.transfers().balance();
+    }
+
+    /** Weighs the slots for a move. The result looks at every sequence, on any thread. */
+    public Supplier<long[]> heapBytesBySlot() {
+        var view = sequences.view();
+        return () -> TransferWriter.heapBytesBySlot(view);
     }
 
     /**

@@ -20,6 +20,11 @@ public final class SequencerGroups {
 
     private SequencerGroups() {}
 
+    /** Whether the system property is set, so that the groups do not follow the nodes. */
+    public static boolean isConfigured() {
+        return Integer.getInteger(PROPERTY) != null;
+    }
+
     static int of(int nodes) {
         return Math.max(1, Integer.getInteger(PROPERTY, usual(nodes)));
     }

@@ -7,6 +7,7 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Slots;
 import io.nextval.wire.SlotRun;
 
@@ -36,7 +37,7 @@ public final class SlotAssigner {
             if (replica.group() == 0 || !replica.leading()) {
                 continue;
             }
-            boolean isNew = replica.state().ownedSlots().isEmpty();
+            boolean isNew = awaitsSlots(replica.state(), catalog.state().slots());
             rememberDrops(replica, isNew);
             if (isNew) {
                 adoptSlots(replica, catalog.state().slots());
@@ -46,13 +47,19 @@ public final class SlotAssigner {
 
     /** Whether the slot map exists and every group that this node leads has adopted its slots. */
     public boolean assigned() {
-        return !raft.replicas().get(0).state().slots().isEmpty()
+        List<SlotRun> slots = raft.replicas().get(0).state().slots();
+        return !slots.isEmpty()
                 && raft.replicas().stream()
                         .noneMatch(
                                 replica ->
-                                        replica.group() != 0
-                                                && replica.leading()
-                                                && replica.state().ownedSlots().isEmpty());
+                                        replica.leading() && awaitsSlots(replica.state(), slots));
+    }
+
+    /** Whether a group still lacks what the bootstrap gives it. An added group needs no slots. */
+    public static boolean awaitsSlots(GroupState group, List<SlotRun> slots) {
+        return slots.isEmpty()
+                || (!group.hadSlots()
+                        && slots.stream().anyMatch(run -> run.group() == group.group()));
     }
 
     private static void adoptSlots(GroupReplica replica, List<SlotRun> runs) {

@@ -4,6 +4,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.PeerIds;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The node that owns a data directory; kept in its {@code node.properties} as long as it lives.
@@ -19,12 +21,14 @@ import java.util.UUID;
  * @param incarnation random identity of this directory: a node that comes with another one has lost
  *     its log
  * @param clusterId identity of the cluster, part of each group's identity
- * @param groups how many groups the cluster was formed with, the catalog included
+ * @param groups how many groups this directory has, the catalog included
  * @param peers where the nodes were found last, this one included, by the names of {@link PeerIds}
  * @param formed false while the groups are being created for the first time
  * @param joined whether the node came to a cluster that was there
  * @param met ids of all nodes that were ever in the cluster, as far as this one knows
  * @param starts how many starts with this directory the catalog was told of, see {@link StartCount}
+ * @param firstVoters by number, the voters with which this node has created an added group; the
+ *     group behind {@code groups} is listed while it is being created
  */
 public record NodeIdentity(
         String id,
@@ -35,13 +39,30 @@ public record NodeIdentity(
         boolean formed,
         boolean joined,
         Set<String> met,
-        long starts) {
+        long starts,
+        Map<Integer, List<String>> firstVoters) {
     private static final String FORMAT = "1";
+    private static final String FIRST_VOTERS = "firstVoters.";
 
     public NodeIdentity {
         peers = new TreeMap<>(peers);
         met = new TreeSet<>(met);
         peers.keySet().stream().map(PeerIds::node).forEach(met::add);
+        firstVoters = Map.copyOf(firstVoters);
+    }
+
+    /** One without added groups. */
+    public NodeIdentity(
+            String id,
+            UUID incarnation,
+            UUID clusterId,
+            int groups,
+            Map<String, HostPort> peers,
+            boolean formed,
+            boolean joined,
+            Set<String> met,
+            long starts) {
+        this(id, incarnation, clusterId, groups, peers, formed, joined, met, starts, Map.of());
     }
 
     /** One of a new node, which has formed nothing yet. */
@@ -58,12 +79,21 @@ public record NodeIdentity(
 
     public NodeIdentity withFormed() {
         return new NodeIdentity(
-                id, incarnation, clusterId, groups, peers, true, joined, met, starts);
+                id, incarnation, clusterId, groups, peers, true, joined, met, starts, firstVoters);
     }
 
     public NodeIdentity withPeers(Map<String, HostPort> found) {
         return new NodeIdentity(
-                id, incarnation, clusterId, groups, found, formed, joined, met, starts);
+                id,
+                incarnation,
+                clusterId,
+                groups,
+                found,
+                formed,
+                joined,
+                met,
+                starts,
+                firstVoters);
     }
 
     public NodeIdentity withPeer(String peer, HostPort at) {
@@ -72,9 +102,39 @@ public record NodeIdentity(
         return withPeers(found);
     }
 
+    public NodeIdentity withGroups(int number) {
+        return new NodeIdentity(
+                id,
+                incarnation,
+                clusterId,
+                number,
+                peers,
+                formed,
+                joined,
+                met,
+                starts,
+                firstVoters);
+    }
+
+    public NodeIdentity withFirstVoters(int group, List<String> voters) {
+        Map<Integer, List<String>> all = new TreeMap<>(firstVoters);
+        all.put(group, voters);
+        return new NodeIdentity(
+                id, incarnation, clusterId, groups, peers, formed, joined, met, starts, all);
+    }
+
     NodeIdentity withStarts(long number) {
         return new NodeIdentity(
-                id, incarnation, clusterId, groups, peers, formed, joined, met, number);
+                id,
+                incarnation,
+                clusterId,
+                groups,
+                peers,
+                formed,
+                joined,
+                met,
+                number,
+                firstVoters);
     }
 
     /** What Ratis calls this node. */
@@ -110,6 +170,8 @@ public record NodeIdentity(
         p.setProperty("joined", Boolean.toString(joined));
         p.setProperty("met", String.join(",", met));
         p.setProperty("starts", Long.toString(starts));
+        firstVoters.forEach(
+                (group, voters) -> p.setProperty(FIRST_VOTERS + group, String.join(",", voters)));
         return p;
     }
 
@@ -136,7 +198,8 @@ public record NodeIdentity(
                     Boolean.parseBoolean(p.getProperty("formed")),
                     Boolean.parseBoolean(p.getProperty("joined")),
                     Set.of(p.getProperty("met", p.getProperty("id")).split(",", -1)),
-                    Long.parseLong(p.getProperty("starts", "0")));
+                    Long.parseLong(p.getProperty("starts", "0")),
+                    firstVoters(p));
         } catch (RuntimeException e) {
             throw new StartupException(
                     StartupException.EXIT_DATA,
@@ -147,5 +210,19 @@ public record NodeIdentity(
                             + " backup. The other nodes keep serving while they have a quorum",
                     e);
         }
+    }
+
+    private static Map<Integer, List<String>> firstVoters(Properties p) {
+        Map<Integer, List<String>> all = new TreeMap<>();
+        for (String name : p.stringPropertyNames()) {
+            if (name.startsWith(FIRST_VOTERS)) {
+                all.put(
+                        Integer.valueOf(name.substring(FIRST_VOTERS.length())),
+                        Stream.of(p.getProperty(name).split(",", -1))
+                                .filter(voter -> !voter.isEmpty())
+                                .toList());
+            }
+        }
+        return all;
     }
 }

@@ -39,7 +39,7 @@ final class GroupRemovalPlan {
         this.wanted =
                 GroupLayout.members(
                         group.number(),
-                        cluster.groups().size() - 1,
+                        cluster.wantedGroups(),
                         cluster.nodes(),
                         cluster.replicas());
         this.now = group.peers();

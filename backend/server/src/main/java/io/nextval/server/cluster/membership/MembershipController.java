@@ -243,7 +243,7 @@ public final class MembershipController implements AutoCloseable {
 
     private List<String> wanted(GroupReplica replica, Plan plan) {
         return GroupLayout.members(
-                replica.group(), raft.replicas().size() - 1, plan.nodes(), voters(replica, plan));
+                replica.group(), raft.wantedGroups(), plan.nodes(), voters(replica, plan));
     }
 
     /** During an upgrade, a group that has three voters by default keeps three. */

@@ -22,7 +22,17 @@ public sealed interface NodeRemovalPlan {
      * @param heard the ids of the nodes that respond
      * @param groups all groups, including the catalog
      */
-    record Cluster(List<KnownNode> nodes, int replicas, Set<String> heard, List<Group> groups) {}
+    record Cluster(
+            List<KnownNode> nodes,
+            int replicas,
+            Set<String> heard,
+            List<Group> groups,
+            int wantedGroups) {
+        /** A cluster in which all sequencer groups should own slots. */
+        public Cluster(List<KnownNode> nodes, int replicas, Set<String> heard, List<Group> groups) {
+            this(nodes, replicas, heard, groups, groups.size() - 1);
+        }
+    }
 
     /**
      * One group.
@@ -59,7 +69,13 @@ public sealed interface NodeRemovalPlan {
         }
         List<KnownNode> nodes =
                 cluster.nodes().stream().map(n -> hasId(node, n) ? n.left() : n).toList();
-        Cluster without = new Cluster(nodes, cluster.replicas(), cluster.heard(), cluster.groups());
+        Cluster without =
+                new Cluster(
+                        nodes,
+                        cluster.replicas(),
+                        cluster.heard(),
+                        cluster.groups(),
+                        cluster.wantedGroups());
         boolean answers = cluster.heard().contains(node);
         List<String> lines = new ArrayList<>();
         lines.add("Node " + node + (answers ? " leaves:" : " does not answer, and is removed:"));

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -42,7 +43,7 @@ public final class BudgetController implements AutoCloseable {
     private final ClusterView view;
     private final HeapPlan localPlan;
     private final MemoryMonitor monitor;
-    private final List<Proposals> groups = new ArrayList<>();
+    private final Map<Integer, Proposals> groups = new HashMap<>();
     private final ScheduledExecutorService thread;
     private @Nullable HeapSurvey survey;
     private long ticks;
@@ -59,7 +60,7 @@ public final class BudgetController implements AutoCloseable {
         this.view = view;
         this.localPlan = HeapPlan.ofNode(view.config().embedded());
         this.monitor = new MemoryMonitor(view.replicas());
-        view.replicas().forEach(replica -> groups.add(new Proposals()));
+
         view.others()
                 .answerWith(
                         PeerStatusExchange.WHICH_HEAP, () -> Long.toString(localPlan.heapBytes()));
@@ -73,14 +74,15 @@ public final class BudgetController implements AutoCloseable {
             boolean reportDue = ticks++ % TICKS_PER_REPORT == 0;
             long heapBytes = smallestHeap();
             HeapPlan plan = heapBytes == 0 ? localPlan : new HeapPlan(heapBytes);
-            List<Share> shares = view.replicas().stream().map(BudgetController::share).toList();
+            List<GroupReplica> replicas = List.copyOf(view.replicas());
+            List<Share> shares = replicas.stream().map(BudgetController::share).toList();
             long used = shares.stream().mapToLong(Share::usedBytes).sum();
             view.setFullWithoutBudget(heapBytes == 0 && used >= plan.dataBytes(shares.size()));
             if (reportDue) {
                 view.setMemory(monitor.report(plan));
             }
             boolean sweeps = reportDue && isWorthSweeping(view.memory());
-            for (GroupReplica replica : view.replicas()) {
+            for (GroupReplica replica : replicas) {
                 // Other groups follow the catalog's log, which shows that all nodes read budgets.
                 if (heapBytes != 0
                         && replica.leading()
@@ -131,7 +133,7 @@ public final class BudgetController implements AutoCloseable {
     }
 
     private void update(GroupReplica replica, HeapPlan plan, List<Share> shares, boolean sweeps) {
-        Proposals proposals = groups.get(replica.group());
+        Proposals proposals = groups.computeIfAbsent(replica.group(), group -> new Proposals());
         if (!proposals.latest.isDone()) {
             return;
         }

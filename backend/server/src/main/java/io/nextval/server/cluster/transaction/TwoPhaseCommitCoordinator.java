@@ -4,6 +4,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.CompleteTaskCommand;
 import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Finding;
+import io.nextval.server.command.Task;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
@@ -11,6 +12,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TaskCommands;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.wire.SlotRun;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,11 +46,13 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
 
     private final List<GroupReplica> replicas;
     private final GroupReplica catalog;
+    private final TransferCoordinator transfers;
     private final Map<Long, CompletableFuture<Answer>> waiting = new ConcurrentHashMap<>();
     private final ScheduledExecutorService thread;
 
     public TwoPhaseCommitCoordinator(List<GroupReplica> replicas) {
         this.replicas = replicas;
+        this.transfers = new TransferCoordinator(replicas);
         this.catalog = replicas.get(GroupState.CATALOG_GROUP);
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("two-phase-commit"));
@@ -78,6 +82,15 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         return outcome;
     }
 
+    /** Looks for a task now, instead of at the end of the period. */
+    public void wake() {
+        try {
+            thread.execute(this::runSteps);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the node is closing", e);
+        }
+    }
+
     private void runSteps() {
         try {
             if (catalog.leading()) {
@@ -104,7 +117,19 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         if (task == null || !catalog.leading() || thread.isShutdown()) {
             return false;
         }
+        if (task.task() instanceof Task.Transfer) {
+            return stepOfTransfer(task);
+        }
         return task.decided() ? finish(task) : prepare(task);
+    }
+
+    private boolean stepOfTransfer(TaskInfo task) throws InterruptedException {
+        List<SlotRun> slots = catalog.state().slots();
+        if (task.decided()) {
+            return transfers.finish(task, slots) && complete(task);
+        }
+        Command decision = transfers.prepare(task, slots);
+        return decision != null && !proposeToCatalog(decision).isEmpty();
     }
 
     private boolean prepare(TaskInfo task) throws InterruptedException {
@@ -126,6 +151,10 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
             LOG.debug("task {}: a group cannot finish yet: {}", task.id(), answers);
             return false;
         }
+        return complete(task);
+    }
+
+    private boolean complete(TaskInfo task) throws InterruptedException {
         for (Answer outcome : proposeToCatalog(new CompleteTaskCommand(task.id()))) {
             if (!(outcome instanceof Answer.Busy)) {
                 answer(task.id(), outcome);
@@ -141,6 +170,9 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
 
     /** Proposes the commands and returns the answers by group number; empty if any is missing. */
     private List<Answer> submit(Map<Integer, Command> commands) throws InterruptedException {
+        if (commands.keySet().stream().anyMatch(group -> group >= replicas.size())) {
+            return List.of(); // this node is about to create the group
+        }
         List<CompletableFuture<Answer>> pending = new ArrayList<>();
         commands.forEach((group, command) -> pending.add(replicas.get(group).submit(command)));
         List<Answer> answers = new ArrayList<>();

@@ -40,6 +40,7 @@ import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -243,21 +244,34 @@ final class GroupStateMachine extends BaseStateMachine {
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         PendingBatch batch = replica.pendingBatch(request);
+        ByteString content = request.getMessage().getContent();
+        ByteString entry = batch != null ? content : forwarded(content);
         TransactionContext context =
                 TransactionContext.newBuilder()
                         .setStateMachine(this)
                         .setClientRequest(request)
+                        .setLogData(entry == null ? content : entry)
                         .setStateMachineContext(batch)
                         .build();
         if (batch != null) {
             batch.begun(context);
-        } else if (!PeerRequests.acceptable(
-                request.getMessage().getContent(),
-                command -> replica.allSupport(command).getNow(false))) {
+        } else if (entry == null) {
             context.setException(
                     new IOException("only nodes of this cluster may write to its log"));
         }
         return context;
+    }
+
+    /** The log entry for the request of another node; null to refuse it. */
+    private @Nullable ByteString forwarded(ByteString content) {
+        return PeerRequests.acceptable(
+                        content, command -> replica.allSupport(command).getNow(false))
+                ? PeerRequests.entry(
+                        content,
+                        replica.leading()
+                                ? OptionalLong.of(replica.logTimeMillis())
+                                : OptionalLong.empty())
+                : null;
     }
 
     @Override

@@ -34,14 +34,19 @@ final class InitialPeers {
         }
         try (DirectoryStream<Path> groups = Files.newDirectoryStream(storage)) {
             for (Path group : groups) {
-                Path current = group.resolve("current");
-                Path members = current.resolve("raft-meta.conf");
-                if (Files.exists(current.resolve("raft-meta")) && !Files.exists(members)) {
-                    write(members, entry(peers, learns));
-                }
+                writeGroup(group, peers, learns);
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
+        }
+    }
+
+    /** The same for the directory of one group. */
+    static void writeGroup(Path group, List<RaftPeer> peers, boolean learns) throws IOException {
+        Path current = group.resolve("current");
+        Path members = current.resolve("raft-meta.conf");
+        if (Files.exists(current.resolve("raft-meta")) && !Files.exists(members)) {
+            write(members, entry(peers, learns));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.NumberForCommand;
@@ -27,6 +28,8 @@ final class LargeProposals {
         if (plain instanceof NumberForCommand number) {
             int chars = number.schema().length() + number.name().length() + number.key().length();
             return Math.max(USUAL_BYTES, 3 * chars + 32);
+        } else if (plain instanceof ChunkCommand chunk) {
+            return USUAL_BYTES + chunk.bytes().length;
         }
         return USUAL_BYTES;
     }

@@ -4,12 +4,15 @@ import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.CreateStepCommand;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.FinishTaskCommand;
+import io.nextval.server.command.FreezeCommand;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.command.OfferCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.StartNodeCommand;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -66,7 +70,27 @@ public final class PeerRequests {
     private static boolean isStep(Command command) {
         return command instanceof PrepareTaskCommand
                 || command instanceof FinishTaskCommand
-                || command instanceof CreateStepCommand;
+                || command instanceof CreateStepCommand
+                || command instanceof FreezeCommand
+                || command instanceof OfferCommand
+                || command instanceof ChunkCommand;
+    }
+
+    /**
+     * The entry for a request that is {@linkplain #acceptable acceptable}. The sender does not know
+     * the group's log time, but the leases and keys that a transfer brings count from it.
+     *
+     * @return null if the entry needs the log time and there is none
+     */
+    static @Nullable ByteString entry(ByteString content, OptionalLong logTimeMillis) {
+        List<Command> commands = BatchCodec.decode(content.asReadOnlyByteBuffer()).commands();
+        if (commands.stream().noneMatch(FinishTaskCommand.class::isInstance)) {
+            return content;
+        }
+        return logTimeMillis.isEmpty()
+                ? null
+                : UnsafeByteOperations.unsafeWrap(
+                        BatchCodec.encode(new Batch(logTimeMillis.getAsLong(), commands)));
     }
 
     /** Asks a peer which disk it knows the node {@code id} by; send it as a stale read. */

@@ -27,7 +27,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -96,6 +95,25 @@ public final class RaftNode implements AutoCloseable {
             Map<String, HostPort> peers,
             ServerTls tls,
             Consumer<StartupException> fatal) {
+        this(id, clusterId, groups, Map.of(), directory, port, peers, tls, fatal);
+    }
+
+    /**
+     * The same for a node that has added groups.
+     *
+     * @param firstVoters what {@link #createAdded} was given, by group; the group behind {@code
+     *     groups} may be incomplete
+     */
+    public RaftNode(
+            String id,
+            @Nullable UUID clusterId,
+            int groups,
+            Map<Integer, List<String>> firstVoters,
+            Path directory,
+            PeerPort port,
+            Map<String, HostPort> peers,
+            ServerTls tls,
+            Consumer<StartupException> fatal) {
         this.tls = tls;
         this.fatal = fatal;
         ExitUtils.disableSystemExit();
@@ -103,19 +121,22 @@ public final class RaftNode implements AutoCloseable {
         this.addresses = new ConcurrentHashMap<>(peers);
         this.saver = Executors.newSingleThreadExecutor(DaemonThreads.named("snapshot-writer"));
         if (clusterId != null) {
-            belongTo(clusterId, groups);
+            belongTo(clusterId, firstVoters.containsKey(groups) ? groups + 1 : groups);
         }
-        this.server = open(id, directory, port);
+        this.server = open(id, directory, port, firstVoters);
     }
 
     /** Says which cluster this node is of, if that was not known before. */
     public void belongTo(UUID clusterId, int groups) {
         for (int g = replicas.size(); g < groups; g++) {
-            GroupReplica replica =
-                    new GroupReplica(g, groupId(clusterId, g), this::peers, peerCapabilities, tls);
-            byId.put(replica.groupId(), replica);
-            replicas.add(replica);
+            replicas.add(newReplica(clusterId, g));
         }
+    }
+
+    private GroupReplica newReplica(UUID clusterId, int group) {
+        return byId.computeIfAbsent(
+                groupId(clusterId, group),
+                id -> new GroupReplica(group, id, this::peers, peerCapabilities, tls));
     }
 
     /** Where nodes are found from here on; others stay where they were. */
@@ -138,12 +159,21 @@ public final class RaftNode implements AutoCloseable {
         return addresses.entrySet().stream().map(e -> peer(e.getKey(), e.getValue())).toList();
     }
 
-    private RaftServer open(String id, Path directory, PeerPort port) {
-        rewriteUnsyncedTails(directory);
+    private RaftServer open(
+            String id, Path directory, PeerPort port, Map<Integer, List<String>> firstVoters) {
+        UnsyncedTail.rewriteAll(directory, replicas);
         RaftServer opened = null;
         try {
             for (GroupReplica replica : replicas) {
                 groupDirectory(directory, replica.groupId()).repair();
+                List<String> voters = firstVoters.get(replica.group());
+                if (voters != null) {
+                    boolean learns = !voters.contains(id);
+                    InitialPeers.writeGroup(
+                            directory.resolve(replica.groupId().getUuid().toString()),
+                            peers(learns ? List.of(id) : voters),
+                            learns);
+                }
             }
             boolean joined = PeerIds.hasJoined(id);
             InitialPeers.write(directory, joined ? peers(List.of(id)) : peers(), joined);
@@ -176,23 +206,6 @@ public final class RaftNode implements AutoCloseable {
                             + "; if the disk lost data, replace this node, and do not restore the"
                             + " directory from a backup. The other nodes keep serving while they"
                             + " have a quorum",
-                    e);
-        }
-    }
-
-    private void rewriteUnsyncedTails(Path directory) {
-        try {
-            for (GroupReplica replica : replicas) {
-                UnsyncedTail.rewrite(directory.resolve(replica.groupId().getUuid().toString()));
-            }
-        } catch (IOException | UncheckedIOException e) {
-            throw new StartupException(
-                    StartupException.EXIT_DATA,
-                    "the Raft log in "
-                            + directory
-                            + " cannot be written ("
-                            + rootMessage(e)
-                            + "); free space or repair the disk, then restart this node",
                     e);
         }
     }
@@ -233,7 +246,7 @@ public final class RaftNode implements AutoCloseable {
         return group >= 0 && group < replicas.size() ? replicas.get(group) : null;
     }
 
-    /** All groups of this node, the catalog first. */
+    /** All groups of this node, the catalog first. The list grows when groups are added. */
     public List<GroupReplica> replicas() {
         return Collections.unmodifiableList(replicas);
     }
@@ -256,6 +269,25 @@ public final class RaftNode implements AutoCloseable {
         RaftPeer self =
                 RaftPeer.newBuilder(server.getPeer()).setStartupRole(RaftPeerRole.LISTENER).build();
         add(replica, RaftGroup.valueOf(replica.groupId(), self), true);
+    }
+
+    /** Creates the next group of a running cluster. This node learns in it unless it is a voter. */
+    public void createAdded(UUID clusterId, int group, List<String> voters) throws IOException {
+        GroupReplica replica = newReplica(clusterId, group);
+        if (!exists(replica) && voters.contains(server.getId().toString())) {
+            add(replica, RaftGroup.valueOf(replica.groupId(), peers(voters)), true);
+        } else if (!exists(replica)) {
+            createToLearn(replica);
+        }
+        if (group == replicas.size()) {
+            replicas.add(replica);
+        }
+    }
+
+    /** How many groups should own slots, which decides their voters and leaders. */
+    public int wantedGroups() {
+        int wanted = replicas.get(0).state().placement().wantedGroups();
+        return wanted == 0 ? replicas.size() - 1 : wanted;
     }
 
     private void add(GroupReplica replica, RaftGroup group, boolean anew) throws IOException {

@@ -1,7 +1,10 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.config.StartupException;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitOption;
@@ -76,6 +79,24 @@ final class UnsyncedTail {
                 }
             }
             out.force(true);
+        }
+    }
+
+    /** Does it for all groups of a node that starts. */
+    static void rewriteAll(Path directory, List<GroupReplica> replicas) {
+        try {
+            for (GroupReplica replica : replicas) {
+                rewrite(directory.resolve(replica.groupId().getUuid().toString()));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new StartupException(
+                    StartupException.EXIT_DATA,
+                    "the Raft log in "
+                            + directory
+                            + " cannot be written ("
+                            + RaftNode.rootMessage(e)
+                            + "); free space or repair the disk, then restart this node",
+                    e);
         }
     }
 }

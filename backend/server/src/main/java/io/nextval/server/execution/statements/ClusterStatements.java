@@ -142,7 +142,12 @@ final class ClusterStatements {
                         .map(m -> new NodeRemovalPlan.Group(m.group(), m.peers(), m.leader()))
                         .toList();
         return Optional.of(
-                new NodeRemovalPlan.Cluster(state.knownNodes(), state.replicas(), heard, groups));
+                new NodeRemovalPlan.Cluster(
+                        state.knownNodes(),
+                        state.replicas(),
+                        heard,
+                        groups,
+                        state.placement().wantedGroups()));
     }
 
     /**

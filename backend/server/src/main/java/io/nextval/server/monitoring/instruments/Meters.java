@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * What one node counts and times, from its start on. The threads that serve clients add to it, so
@@ -15,7 +16,7 @@ public final class Meters {
     private final LongAdder logins = new LongAdder();
     private final LongAdder refusedLogins = new LongAdder();
     private final SlowCalls slowCalls;
-    private volatile List<GroupMeters> groups = List.of();
+    private volatile Supplier<List<GroupMeters>> groups = List::of;
 
     /** The calls of one kind. */
     private static final class Calls {
@@ -53,13 +54,13 @@ public final class Meters {
     }
 
     /** The node has joined its groups: these are what it counts of them. */
-    public void join(List<GroupMeters> joined) {
-        groups = List.copyOf(joined);
+    public void join(Supplier<List<GroupMeters>> joined) {
+        groups = joined;
     }
 
     /** What is counted for each group, the catalog first; empty until the node has joined them. */
     public List<GroupMeters> groups() {
-        return groups;
+        return groups.get();
     }
 
     /** A client's call was answered, so long after it was read. */
@@ -99,7 +100,7 @@ public final class Meters {
     /** The totals as they are now. */
     public Sample sample() {
         long numbers = 0;
-        for (GroupMeters group : groups) {
+        for (GroupMeters group : groups()) {
             numbers += group.numbers();
         }
         long[] counts = of(CallKind.NEXT).durationHistogram.counts();

@@ -1,0 +1,127 @@
+package io.nextval.server.cluster.transaction;
+
+import io.nextval.server.command.ChunkCommand;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.Task;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.GroupUnavailableException;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.TransferProtocol;
+import io.nextval.server.state.sequences.TransferWriter;
+import io.nextval.server.state.view.TaskInfo;
+import io.nextval.wire.SlotRun;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Runs the {@link TransferProtocol} on this node's replicas, for the thread of {@link
+ * TwoPhaseCommitCoordinator}. It gives up a move that is stuck, because the frozen slots can be
+ * served by their source. A rename has a client that waits for it, and is tried until it is
+ * decided.
+ */
+final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavailableException> {
+    private static final Logger LOG = LoggerFactory.getLogger(TransferCoordinator.class);
+    private static final long STEP_TIMEOUT_MILLIS = 2_000;
+
+    /** Outlasts a transfer of leadership. */
+    private static final long UNANSWERED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The target's share of the memory budget grows in steps. */
+    private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final List<GroupReplica> replicas;
+    private long task;
+    private long sinceNanos;
+
+    TransferCoordinator(List<GroupReplica> replicas) {
+        this.replicas = replicas;
+    }
+
+    /** The command with which the catalog decides; null if this must be called again. */
+    @Nullable DecideTaskCommand prepare(TaskInfo info, List<SlotRun> slots) {
+        if (task != info.id()) {
+            task = info.id();
+            sinceNanos = System.nanoTime();
+        }
+        var protocol = new TransferProtocol<>(this, info, slots);
+        try {
+            DecideTaskCommand decision =
+                    protocol.prepare(
+                            ThreadLocalRandom.current().nextLong(), ChunkCommand.BYTES_MAX);
+            return decision == null && waited(WAITING_NANOS)
+                    ? protocol.abort("the target group has not found room for the copy")
+                    : decision;
+        } catch (GroupUnavailableException e) {
+            LOG.debug("task {}: a group cannot prepare yet", task, e);
+            if (info.task() instanceof Task.MoveSlots) {
+                return waited(UNANSWERED_NANOS)
+                        ? protocol.abort(String.valueOf(e.getMessage()))
+                        : null;
+            }
+            sinceNanos = System.nanoTime();
+            return null;
+        }
+    }
+
+    private boolean waited(long nanos) {
+        return System.nanoTime() - sinceNanos > nanos;
+    }
+
+    /** False if this must be called again. */
+    boolean finish(TaskInfo info, List<SlotRun> slots) {
+        try {
+            return new TransferProtocol<>(this, info, slots).finish();
+        } catch (GroupUnavailableException e) {
+            LOG.debug("task {}: a group cannot finish yet", info.id(), e);
+            return false;
+        }
+    }
+
+    @Override
+    public Answer submit(int group, Command command) throws GroupUnavailableException {
+        return await(group, replica(group).submit(command));
+    }
+
+    @Override
+    public @Nullable TransferWriter export(int group, long taskId)
+            throws GroupUnavailableException {
+        CompletableFuture<Optional<TransferWriter>> export =
+                replica(group).read(state -> Optional.ofNullable(state.export(taskId)));
+        try {
+            return await(group, export).orElse(null);
+        } catch (GroupUnavailableException e) {
+            var unused = export.thenAccept(late -> late.ifPresent(TransferWriter::close));
+            throw e;
+        }
+    }
+
+    private GroupReplica replica(int group) throws GroupUnavailableException {
+        if (group < 0 || group >= replicas.size()) {
+            throw new GroupUnavailableException(group, "does not exist on this node yet");
+        }
+        return replicas.get(group);
+    }
+
+    private static <T> T await(int group, CompletableFuture<T> answer)
+            throws GroupUnavailableException {
+        try {
+            return answer.get(STEP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("group {} did not answer a step of a transfer", group, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        throw new GroupUnavailableException(group, "did not answer");
+    }
+}
