@@ -194,4 +194,9 @@ public final class PreparedProgram {
                 ? Shape.ONE_VALUE
                 : Shape.GRANTS;
     }
+
+    /** Whether this is RENAME TO or SET SCHEMA; its two sequences are the old and the new name. */
+    public boolean isRename() {
+        return program.tag().equals("ALTER SEQUENCE") && program.sequences().size() == 2;
+    }
 }

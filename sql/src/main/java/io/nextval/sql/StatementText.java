@@ -26,11 +26,14 @@ import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.RemoveNode;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.RowSource;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SetConfig;
+import io.nextval.sql.statement.SetGroups;
+import io.nextval.sql.statement.SetLeaderZone;
 import io.nextval.sql.statement.SetReplicas;
 import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.ShowCounters;
@@ -63,6 +66,11 @@ public final class StatementText {
             return text + create.name().toSql() + options(create.options());
         } else if (statement instanceof AlterSequence alter) {
             return alter(alter);
+        } else if (statement instanceof RenameSequence rename) {
+            return (rename.ifExists() ? "ALTER SEQUENCE IF EXISTS " : "ALTER SEQUENCE ")
+                    + rename.name().toSql()
+                    + ' '
+                    + rename.clause();
         } else if (statement instanceof DropSequence drop) {
             List<String> names = drop.names().stream().map(QualifiedName::toSql).toList();
             return (drop.ifExists() ? "DROP SEQUENCE IF EXISTS " : "DROP SEQUENCE ")
@@ -134,6 +142,12 @@ public final class StatementText {
             return "ALTER CLUSTER ADD HOST " + ExpressionText.string(add.host());
         } else if (statement instanceof SetReplicas set) {
             return "ALTER CLUSTER SET REPLICAS " + set.replicas();
+        } else if (statement instanceof SetGroups set) {
+            return "ALTER CLUSTER SET GROUPS " + (set.groups() == null ? "DEFAULT" : set.groups());
+        } else if (statement instanceof SetLeaderZone set) {
+            String zone = set.zone();
+            return "ALTER CLUSTER SET LEADER ZONE "
+                    + (zone == null ? "DEFAULT" : ExpressionText.string(zone));
         } else if (statement instanceof Show show) {
             return show(show);
         } else if (statement instanceof ShowVariable show) {

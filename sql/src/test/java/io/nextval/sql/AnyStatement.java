@@ -18,12 +18,15 @@ import io.nextval.sql.statement.Password;
 import io.nextval.sql.statement.Privilege;
 import io.nextval.sql.statement.Query;
 import io.nextval.sql.statement.RemoveNode;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.RowSource;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SessionAction;
+import io.nextval.sql.statement.SetGroups;
+import io.nextval.sql.statement.SetLeaderZone;
 import io.nextval.sql.statement.SetReplicas;
 import io.nextval.sql.statement.Show;
 import io.nextval.sql.statement.ShowVariable;
@@ -139,6 +142,7 @@ final class AnyStatement {
                 Combinators.combine(names.list().ofMinSize(1).ofMaxSize(3), FLAGS)
                         .as(DropUser::new),
                 Combinators.combine(QUALIFIED, FLAGS, users).as(AlterSequenceOwner::new),
+                Combinators.combine(QUALIFIED, FLAGS, FLAGS, NAMES).as(RenameSequence::new),
                 grants(sequences, Privilege.OF_SEQUENCES, grantees),
                 grants(all, Privilege.OF_SEQUENCES, grantees),
                 grants(schemas, Privilege.OF_SCHEMAS, grantees));
@@ -148,7 +152,9 @@ final class AnyStatement {
         return Arbitraries.oneOf(
                 NAMES.map(RemoveNode::new),
                 Arbitraries.of("db4", "DB-4.example.", "10.0.0.4", "2001:db8::4").map(AddHost::new),
-                Arbitraries.of(3, 5, 7).map(SetReplicas::new));
+                Arbitraries.of(3, 5, 7).map(SetReplicas::new),
+                Arbitraries.longs().injectNull(0.2).map(SetGroups::new),
+                TEXTS.injectNull(0.2).map(SetLeaderZone::new));
     }
 
     private static Arbitrary<Statement> grants(

@@ -160,14 +160,14 @@ class OrmTextsIT {
     }
 
     @Test
-    void renameAsLiquibaseAsksForItIsRefusedClearly() throws SQLException {
+    void renameAsLiquibaseAndRailsSendIt() throws SQLException {
         execute("create sequence s");
-
-        assertThatThrownBy(() -> execute("ALTER SEQUENCE s RENAME TO t"))
-                .isInstanceOfSatisfying(
-                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("0AX00"))
-                .hasMessageContaining("renam");
         assertThat(numbers("select nextval('s')")).containsExactly(1L);
+
+        execute("ALTER SEQUENCE s RENAME TO t");
+        execute("ALTER TABLE \"t\" RENAME TO \"u\"");
+
+        assertThat(numbers("select nextval('u')")).containsExactly(2L);
     }
 
     @Test

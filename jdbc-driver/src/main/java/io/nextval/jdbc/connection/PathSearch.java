@@ -96,7 +96,8 @@ final class PathSearch {
 
     private boolean hasAll(PreparedProgram program) throws SQLException {
         List<SequenceRef> sequences = program.program().sequences();
-        for (int i = 0; i < sequences.size(); i++) {
+        int existing = program.isRename() ? 1 : sequences.size();
+        for (int i = 0; i < existing; i++) {
             SequenceRef sequence = sequences.get(i);
             if (sequence.schema().equals(program.schema())
                     && !program.sequences().get(i).isKnown()

@@ -125,8 +125,11 @@ final class ProgramRunner {
                         ? ask(program, parameters)
                         : database.execute(
                                 program, Arrays.asList(parameters), session.zone(), deadline);
-        for (SequenceRef dropped : program.program().sequences()) {
-            session.numbers().forget(dropped);
+        List<SequenceRef> sequences = program.program().sequences();
+        if (program.isRename()) {
+            session.numbers().rename(sequences.get(0), sequences.get(1));
+        } else {
+            sequences.forEach(session.numbers()::forget);
         }
         if (tag.equals(DROP_SCHEMA)) {
             session.numbers().doubtAll();

@@ -105,6 +105,15 @@ public final class SessionNumbers {
         }
     }
 
+    /** The sequence was renamed, and keeps its number. */
+    public void rename(SequenceRef from, SequenceRef to) {
+        Current number = numbers.remove(from);
+        if (number != null) {
+            numbers.put(to, number);
+            latest = null;
+        }
+    }
+
     /** Sequences were dropped, nobody knows which. */
     public void doubtAll() {
         for (Current number : numbers.values()) {

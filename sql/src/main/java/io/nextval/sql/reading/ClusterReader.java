@@ -6,15 +6,19 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.RemoveNode;
+import io.nextval.sql.statement.SetGroups;
+import io.nextval.sql.statement.SetLeaderZone;
 import io.nextval.sql.statement.SetReplicas;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.text.Scanner;
 import io.nextval.sql.text.Token;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads what is said about the members of the cluster, after ALTER CLUSTER. */
+/** Reads the rest of a statement after ALTER CLUSTER. */
 final class ClusterReader {
     /** An even number of members survives no more failures than one less. */
     private static final Set<Long> REPLICAS = Set.of(3L, 5L, 7L);
@@ -47,8 +51,11 @@ final class ClusterReader {
                 return new AddHost(host());
             }
             case "SET" -> {
-                tokens.expect("REPLICAS");
-                return new SetReplicas(replicas());
+                return switch (tokens.expect("GROUPS", "LEADER", "REPLICAS")) {
+                    case "GROUPS" -> new SetGroups(groups());
+                    case "LEADER" -> new SetLeaderZone(zone());
+                    default -> new SetReplicas(replicas());
+                };
             }
             default -> {
                 tokens.expect("NODE");
@@ -71,6 +78,27 @@ final class ClusterReader {
                     position);
         }
         return host;
+    }
+
+    private @Nullable Long groups() throws SqlException {
+        Long groups = null;
+        if (!tokens.accept("DEFAULT")) {
+            int position = tokens.position();
+            String number = tokens.number();
+            if (number == null) {
+                throw tokens.unexpected("expected a number or DEFAULT", "DEFAULT");
+            }
+            groups = Numbers.bigint(number, position);
+        }
+        tokens.expectEnd();
+        return groups;
+    }
+
+    private @Nullable String zone() throws SqlException {
+        tokens.expect("ZONE");
+        String zone = tokens.accept("DEFAULT") ? null : tokens.string();
+        tokens.expectEnd();
+        return zone;
     }
 
     private int replicas() throws SqlException {

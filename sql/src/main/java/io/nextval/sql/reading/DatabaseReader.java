@@ -9,6 +9,7 @@ import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 
@@ -45,6 +46,12 @@ final class DatabaseReader {
             throws SqlException {
         if (statement instanceof AlterSequenceOwner) {
             return statement;
+        } else if (statement instanceof RenameSequence) {
+            throw Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "a global sequence cannot be renamed or moved to another schema by this application, because other databases may draw from it",
+                    "use a direct connection to the cluster, or set nextval.owner=true in the URL of the application that owns the sequence",
+                    0);
         }
         boolean one =
                 statement instanceof CreateSequence

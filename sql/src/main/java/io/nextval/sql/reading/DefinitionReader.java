@@ -18,11 +18,14 @@ import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.DropSchema;
 import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SessionAction;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
 import io.nextval.sql.text.Token;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,7 +112,7 @@ final class DefinitionReader {
         }
         int position = tokens.position();
         if (tokens.isNext("TABLE")) {
-            return owner(position);
+            return alterTable(position);
         }
         if (object("ALTER ").equals("SCHEMA")) {
             return ownerOfSchema(position);
@@ -117,19 +120,14 @@ final class DefinitionReader {
         boolean ifExists = tokens.accept("IF", "EXISTS");
         QualifiedName name = tokens.qualifiedName();
         position = tokens.position();
-        if (tokens.isNext("RENAME")) {
-            throw Errors.error(
-                    SqlState.FEATURE_NOT_SUPPORTED,
-                    "renaming a sequence is not supported",
-                    "create a sequence with the new name that starts at this sequence's next value",
-                    position);
+        Statement rename = rename(name, ifExists);
+        if (rename != null) {
+            return rename;
         }
         if (tokens.accept("OWNER")) {
             return owner(name, ifExists);
         }
-        if (tokens.isNext("SET", "SCHEMA")) {
-            throw Errors.notSupported("moving a sequence to another schema", position);
-        }
+
         refuse("SET", "ALTER SEQUENCE … SET");
         if (tokens.accept("ADD", "KEYS")) {
             String packed = tokens.string();
@@ -154,6 +152,27 @@ final class DefinitionReader {
         OptionsReader options = new OptionsReader(tokens, true);
         SequenceOptions said = options.read();
         return new AlterSequence(name, ifExists, said, options.restart());
+    }
+
+    /** Reads RENAME TO or SET SCHEMA; null if neither is next. */
+    private @Nullable Statement rename(QualifiedName name, boolean ifExists) throws SqlException {
+        boolean setsSchema = tokens.accept("SET", "SCHEMA");
+        if (!setsSchema) {
+            if (!tokens.accept("RENAME")) {
+                return null;
+            }
+            tokens.expect("TO");
+        }
+        String to = tokens.name();
+        Token next = tokens.peek();
+        if (!setsSchema && next != null && next.isSymbol('.')) {
+            throw Errors.syntaxAt(
+                    next.text(),
+                    "write the new name without a schema; SET SCHEMA changes the schema",
+                    next.position());
+        }
+        tokens.expectEnd();
+        return new RenameSequence(name, ifExists, setsSchema, to);
     }
 
     private Statement quota(QualifiedName name) throws SqlException {
@@ -191,12 +210,19 @@ final class DefinitionReader {
         return Numbers.bigint(number, position);
     }
 
-    /** ALTER TABLE … OWNER TO, which is for sequences too; there is nothing else to alter. */
-    private Statement owner(int position) throws SqlException {
+    /** The forms of ALTER TABLE that PostgreSQL also accepts for a sequence. */
+    private Statement alterTable(int position) throws SqlException {
         tokens.accept("TABLE");
         boolean ifExists = tokens.accept("IF", "EXISTS");
         tokens.accept("ONLY");
         QualifiedName name = tokens.qualifiedName();
+        Statement rename =
+                tokens.isNext("RENAME", "TO") || tokens.isNext("SET")
+                        ? rename(name, ifExists)
+                        : null;
+        if (rename != null) {
+            return rename;
+        }
         if (!tokens.accept("OWNER")) {
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,

@@ -31,7 +31,9 @@ final class Backticks {
             if (sql.charAt(scanner.start()) == '`' && !schema && !BEFORE_OTHERS.contains(before)) {
                 folded.replace(scanner.start(), scanner.end(), Identifier.fold(scanner.piece()));
             }
-            before = Identifier.fold(scanner.piece());
+            String word = Identifier.fold(scanner.piece());
+            // A sequence's name follows RENAME TO, and a user's name follows every other TO.
+            before = before.equals("rename") && word.equals("to") ? before : word;
         }
         return folded.compareTo(new StringBuilder(sql)) == 0 ? null : folded.toString();
     }

@@ -5,12 +5,14 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CommentOnSequence;
 import io.nextval.sql.statement.DropSequence;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Notice;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Adapts the messages of the state machine to a statement. A group knows neither sessions nor
@@ -57,6 +59,20 @@ public final class AnswerMessages {
         return new AnswerMessages(words, List.of());
     }
 
+    /**
+     * For a rename. Its other messages have the new name, which may be spelled like the old one.
+     */
+    static AnswerMessages of(RenameSequence rename, String sessionSchema) {
+        QualifiedName name = rename.name();
+        String shown = rename.ifExists() ? name.name() : shown(name);
+        return new AnswerMessages(
+                Map.of(missing(told(name, sessionSchema)), missing(shown)), List.of());
+    }
+
+    private static String missing(String name) {
+        return "relation \"" + name + "\" does not exist";
+    }
+
     /** For a statement about one sequence. */
     static AnswerMessages of(QualifiedName name, String sessionSchema) {
         Map<String, String> words = new LinkedHashMap<>();
@@ -73,7 +89,8 @@ public final class AnswerMessages {
 
     /** A copy that adds this notice to a successful result. */
     AnswerMessages and(Notice notice) {
-        return new AnswerMessages(words, List.of(notice));
+        return new AnswerMessages(
+                words, Stream.concat(besides.stream(), Stream.of(notice)).toList());
     }
 
     /** The notices that a successful result gets in addition to the group's. */
@@ -83,9 +100,13 @@ public final class AnswerMessages {
 
     private static void put(
             Map<String, String> words, QualifiedName name, String sessionSchema, String shown) {
+        words.putIfAbsent('"' + told(name, sessionSchema) + '"', '"' + shown + '"');
+    }
+
+    /** A name as a group writes it. */
+    private static String told(QualifiedName name, String sessionSchema) {
         String schema = Schemas.nameOf(name, sessionSchema);
-        String told = schema.equals(PUBLIC) ? name.name() : schema + '.' + name.name();
-        words.putIfAbsent('"' + told + '"', '"' + shown + '"');
+        return schema.equals(PUBLIC) ? name.name() : schema + '.' + name.name();
     }
 
     /** A name as messages show it, without quotes. */

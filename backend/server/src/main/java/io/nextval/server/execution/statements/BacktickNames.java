@@ -18,6 +18,7 @@ import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.statement.Show;
@@ -133,6 +134,8 @@ final class BacktickNames {
             return List.of(alter.name());
         } else if (statement instanceof AlterSequenceOwner alter) {
             return List.of(alter.name());
+        } else if (statement instanceof RenameSequence rename) {
+            return List.of(rename.name(), rename.newName());
         } else if (statement instanceof CommentOnSequence comment) {
             return List.of(comment.name());
         } else if (statement instanceof DropSequence drop) {

@@ -16,6 +16,8 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddHost;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.RemoveNode;
+import io.nextval.sql.statement.SetGroups;
+import io.nextval.sql.statement.SetLeaderZone;
 import io.nextval.sql.statement.SetReplicas;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Failure;
@@ -55,15 +57,19 @@ final class ClusterStatements {
     private static final long SETTLING_MILLIS = 50;
 
     private final ClusterView view;
+    private final GroupStatements groupStatements;
 
     ClusterStatements(ClusterView view) {
         this.view = view;
+        this.groupStatements = new GroupStatements(view);
     }
 
     /** True for the statements that {@link #outcome} takes. */
     static boolean takes(Statement statement) {
         return statement instanceof AddHost
                 || statement instanceof RemoveNode
+                || statement instanceof SetGroups
+                || statement instanceof SetLeaderZone
                 || statement instanceof SetReplicas;
     }
 
@@ -80,7 +86,11 @@ final class ClusterStatements {
             throw PermissionErrors.cluster();
         }
         CommandPlanner.Planned planned = new CommandPlanner.Planned(group, context.actor());
-        if (statement instanceof RemoveNode remove) {
+        if (statement instanceof SetGroups set) {
+            return groupStatements.outcome(set, ticket, planned);
+        } else if (statement instanceof SetLeaderZone set) {
+            return groupStatements.outcome(set, ticket, planned);
+        } else if (statement instanceof RemoveNode remove) {
             return new StatementRouter.Later(
                     settled(System.nanoTime() + SETTLING_NANOS_MAX)
                             .thenApply(now -> removal(remove.node(), now, ticket, planned)));

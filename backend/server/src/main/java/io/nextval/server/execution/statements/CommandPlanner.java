@@ -44,6 +44,7 @@ import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.DropSchema;
 import io.nextval.sql.statement.DropSequence;
 import io.nextval.sql.statement.ForDatabase;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UseSequence;
 import io.nextval.wire.Ticket;
@@ -62,6 +63,7 @@ public final class CommandPlanner {
     static boolean isCommand(Statement statement) {
         return statement instanceof CreateSequence
                 || statement instanceof AlterSequence
+                || statement instanceof RenameSequence
                 || statement instanceof DropSequence
                 || statement instanceof CommentOnSequence
                 || statement instanceof AddKeys
@@ -140,7 +142,7 @@ public final class CommandPlanner {
 
     /**
      * The command for a statement that {@link #isCommand} accepts, and that is not for {@link
-     * UserStatements} or {@link ClusterStatements}.
+     * UserStatements}, {@link ClusterStatements} or {@link RenameStatement}.
      *
      * @param sessionSchema the schema of unqualified names
      * @throws SqlException 3F000 unknown schema, 22023 bad options, 42501 not allowed

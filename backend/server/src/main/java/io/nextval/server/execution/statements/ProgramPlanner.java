@@ -29,6 +29,7 @@ import io.nextval.sql.statement.ForwardSetval;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Query;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.Session;
 import io.nextval.sql.statement.SetConfig;
@@ -108,6 +109,8 @@ final class ProgramPlanner {
             return command("CREATE SEQUENCE", Slots.of(schema, create.name().name()), List.of());
         } else if (statement instanceof AlterSequence alter) {
             return alter("ALTER SEQUENCE", alter.name(), alter.ifExists(), sessionSchema, schemas);
+        } else if (statement instanceof RenameSequence rename) {
+            return rename(rename, true, sessionSchema, schemas);
         } else if (statement instanceof CommentOnSequence comment) {
             return alter("COMMENT", comment.name(), false, sessionSchema, schemas);
         } else if (statement instanceof AddKeys add) {
@@ -208,6 +211,25 @@ final class ProgramPlanner {
         return grant.target() instanceof Grant.Sequences sequences && sequences.names().size() == 1
                 ? alter(tag, sequences.names().get(0), false, sessionSchema, schemas)
                 : command(tag, Program.CATALOG_SLOT, List.of());
+    }
+
+    /**
+     * The program lists the old name, which a driver looks up in its search path.
+     *
+     * @param withNewName whether the new name follows, so that the driver keeps its currval
+     */
+    static Program rename(
+            RenameSequence rename, boolean withNewName, String sessionSchema, Schemas schemas)
+            throws SqlException {
+        CommandPlanner.schema(
+                rename.name(), rename.ifExists(), sessionSchema, schemas, Schemas.Use.ALTER);
+        List<SequenceRef> sequences = new ArrayList<>();
+        for (QualifiedName name :
+                withNewName ? List.of(rename.name(), rename.newName()) : List.of(rename.name())) {
+            String schema = Schemas.nameOf(name, sessionSchema);
+            sequences.add(new SequenceRef(schema, name.name(), Slots.of(schema, name.name())));
+        }
+        return command("ALTER SEQUENCE", Program.CATALOG_SLOT, sequences);
     }
 
     private static Program drop(DropSequence drop, String sessionSchema, Schemas schemas)

@@ -25,6 +25,7 @@ import io.nextval.sql.statement.DropUser;
 import io.nextval.sql.statement.ForDatabase;
 import io.nextval.sql.statement.Grant;
 import io.nextval.sql.statement.GrantMonitor;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
 import io.nextval.wire.Failure;
@@ -68,6 +69,8 @@ record StatementAudit(AuditLog.Event event, String object, ClientInfo client, Li
             return "CREATE SEQUENCE " + name(create.name(), schema);
         } else if (statement instanceof AlterSequence alter) {
             return "ALTER SEQUENCE " + name(alter.name(), schema);
+        } else if (statement instanceof RenameSequence rename) {
+            return "ALTER SEQUENCE " + name(rename.name(), schema) + ' ' + rename.clause();
         } else if (statement instanceof DropSequence drop) {
             return "DROP SEQUENCE " + names(drop.names(), schema);
         } else if (statement instanceof CommentOnSequence comment) {

@@ -29,6 +29,7 @@ import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForwardSetval;
+import io.nextval.sql.statement.RenameSequence;
 import io.nextval.sql.statement.Select;
 import io.nextval.sql.statement.ShowCounters;
 import io.nextval.sql.statement.ShowKeys;
@@ -64,6 +65,9 @@ public final class StatementRouter implements AutoCloseable {
     static final String DATABASE = "nextval";
 
     private static final int EXPRESSIONS_VERSION = 5;
+
+    /** The first version of the wire protocol in which the program of a rename has the new name. */
+    private static final int NEW_NAME_VERSION = 5;
 
     private static final Failure NO_TICKET =
             FailureFrames.of(SqlState.PROTOCOL_VIOLATION, "a command requires a request id");
@@ -192,7 +196,7 @@ public final class StatementRouter implements AutoCloseable {
         }
         return attempt(
                 client.sessionUser(),
-                context -> compiled(statement, notices, request, names, context));
+                context -> compiled(statement, notices, request, names, context, client));
     }
 
     /** The driver answers CURRVAL itself, so the privilege for it is checked here. */
@@ -201,14 +205,17 @@ public final class StatementRouter implements AutoCloseable {
             List<String> notices,
             Compile request,
             Map<Integer, String> names,
-            PlanningContext context)
+            PlanningContext context,
+            ClientInfo client)
             throws SqlException {
+        Program plain =
+                statement instanceof RenameSequence rename && client.version() < NEW_NAME_VERSION
+                        ? ProgramPlanner.rename(rename, false, request.schema(), context.schemas())
+                        : ProgramPlanner.plan(
+                                statement, request.schema(), names, context.schemas());
         Program program =
-                ProgramPlanner.plan(statement, request.schema(), names, context.schemas())
-                        .with(
-                                notices.stream()
-                                        .map(text -> new Notice(SqlState.WARNING, text))
-                                        .toList());
+                plain.with(
+                        notices.stream().map(text -> new Notice(SqlState.WARNING, text)).toList());
         return context.actor().unlimited()
                 ? new Answered(program)
                 : later(references.readable(program, context.actor()));
@@ -345,6 +352,7 @@ public final class StatementRouter implements AutoCloseable {
         return sessionUser.loggedIn()
                         || UserStatements.takes(statement)
                         || ClusterStatements.takes(statement)
+                        || statement instanceof RenameSequence
                 ? informed(sessionUser, attempt)
                 : attempt(sessionUser, attempt);
     }
@@ -358,6 +366,8 @@ public final class StatementRouter implements AutoCloseable {
         try {
             if (ClusterStatements.takes(statement)) {
                 return cluster.outcome(statement, ticket, group, context);
+            } else if (statement instanceof RenameSequence rename) {
+                return new RenameStatement(view, rename, schema).outcome(ticket, group, context);
             }
             return UserStatements.takes(statement)
                     ? users.outcome(statement, ticket, group, schema, context)

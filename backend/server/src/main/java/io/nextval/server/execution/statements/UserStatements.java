@@ -278,7 +278,8 @@ final class UserStatements {
         return new StatementRouter.Answered(FailureFrames.of(denied));
     }
 
-    private static Frame skipped(QualifiedName name) {
+    /** The reply to ALTER SEQUENCE IF EXISTS for a missing sequence. */
+    static Frame skipped(QualifiedName name) {
         return noticed(
                 SqlState.SUCCESSFUL_COMPLETION,
                 "relation \"" + name.name() + "\" does not exist, skipping");

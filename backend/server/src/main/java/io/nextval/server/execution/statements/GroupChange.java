@@ -1,0 +1,89 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.config.HeapPlan;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.catalog.Placement;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A change of the number of sequencer groups, and its effect on the memory budget. Every group
+ * takes a fixed part of each node's heap. A group is never deleted, so that cost is permanent.
+ *
+ * @param existing how many groups exist, with or without slots
+ * @param wanted how many groups should own slots
+ */
+record GroupChange(int existing, int wanted, MemoryReport memory) {
+    private static final double MIB = 1 << 20;
+
+    /**
+     * @throws SqlException 22023 if a cluster cannot have this number of groups
+     */
+    static int checked(long groups) throws SqlException {
+        if (groups < 1 || groups > StateLimits.GROUPS_MAX) {
+            Answer.Rejected bad = Placement.badGroups(groups);
+            throw new SqlException(bad.sqlState(), bad.message(), bad.detail(), bad.hint(), 0);
+        }
+        return (int) groups;
+    }
+
+    /**
+     * @throws SqlException 53200 if the added groups leave too little memory for the data
+     */
+    void checkMemory() throws SqlException {
+        if (wanted > existing && usedBytes() > budgetBytes(wanted)) {
+            throw new SqlException(
+                    SqlState.OUT_OF_MEMORY,
+                    budget(),
+                    "Each group takes a fixed part of every node's heap.",
+                    "Choose fewer groups, or give every node a larger heap.",
+                    0);
+        }
+    }
+
+    /** What an operator should know about memory before the groups are added. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (wanted > existing && usedBytes() >= MemoryReport.WARNING_RATIO * budgetBytes(wanted)) {
+            warnings.add(budget() + "; give every node a larger heap");
+        }
+        // The budget stops shrinking where the groups' fixed parts leave too little of the heap.
+        if (wanted > existing && budgetBytes(wanted) == budgetBytes(wanted + 1)) {
+            warnings.add(
+                    "a heap of "
+                            + mib(memory.heapBytes())
+                            + " is too small for "
+                            + wanted
+                            + " groups under load; give every node a larger heap");
+        }
+        return warnings;
+    }
+
+    private String budget() {
+        return "with "
+                + wanted
+                + " groups the memory budget is "
+                + mib(budgetBytes(wanted))
+                + ", and the data takes "
+                + mib(usedBytes());
+    }
+
+    private long usedBytes() {
+        return memory.usage().dataBytes();
+    }
+
+    /** The catalog counts as one more group. */
+    private long budgetBytes(int groups) {
+        return new HeapPlan(memory.heapBytes()).dataBytes(groups + 1);
+    }
+
+    private static String mib(long bytes) {
+        return String.format(Locale.ROOT, "%,.1f MiB", bytes / MIB);
+    }
+}

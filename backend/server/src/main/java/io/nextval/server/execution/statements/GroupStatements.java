@@ -1,0 +1,98 @@
+package io.nextval.server.execution.statements;
+
+import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.command.SetGroupsCommand;
+import io.nextval.server.command.SetLeaderZoneCommand;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.catalog.Placement;
+import io.nextval.server.state.view.KnownNode;
+import io.nextval.sql.Errors;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.SetGroups;
+import io.nextval.sql.statement.SetLeaderZone;
+import io.nextval.wire.Notice;
+import io.nextval.wire.Ticket;
+
+import java.util.List;
+
+/**
+ * Plans ALTER CLUSTER SET GROUPS and SET LEADER ZONE. Any thread; never blocks. The caller has read
+ * the catalog, so this node's replica of it is current, and has checked for a superuser.
+ *
+ * <p>A value that is already set is never refused: the statement may be a retry of the one that set
+ * it.
+ */
+final class GroupStatements {
+    private static final Notice PROGRESS =
+            new Notice(
+                    SqlState.SUCCESSFUL_COMPLETION,
+                    "slots move in the background; watch the progress with SELECT * FROM nextval.moves");
+
+    private final ClusterView view;
+
+    GroupStatements(ClusterView view) {
+        this.view = view;
+    }
+
+    /**
+     * @throws SqlException 22023 out of range, 53200 the data would exceed the memory budget
+     */
+    StatementRouter.Outcome outcome(SetGroups set, Ticket ticket, CommandPlanner.Planned planned)
+            throws SqlException {
+        AnswerMessages messages = AnswerMessages.NONE.and(PROGRESS);
+        Long number = set.groups();
+        if (number == null) {
+            return planned.proposed(
+                    new SetGroupsCommand(ticket, SetGroupsCommand.AUTOMATIC), messages);
+        }
+        int groups = GroupChange.checked(number);
+        Placement placement = placement();
+        GroupChange change = new GroupChange(placement.groups(), groups, view.memory());
+        if (!placement.fixed() || placement.wantedGroups() != groups) {
+            change.checkMemory();
+        }
+        for (String warning : change.warnings()) {
+            messages = messages.and(new Notice(SqlState.WARNING, warning));
+        }
+        return planned.proposed(new SetGroupsCommand(ticket, groups), messages);
+    }
+
+    /**
+     * @throws SqlException 22023 no node is in the zone
+     */
+    StatementRouter.Outcome outcome(
+            SetLeaderZone set, Ticket ticket, CommandPlanner.Planned planned) throws SqlException {
+        String zone = set.zone();
+        if (zone != null && (zone.isEmpty() || !zone.equals(placement().leaderZone()))) {
+            checkZone(zone);
+        }
+        return planned.proposed(new SetLeaderZoneCommand(ticket, zone == null ? "" : zone));
+    }
+
+    private void checkZone(String zone) throws SqlException {
+        List<String> zones =
+                view.knownNodes().stream()
+                        .filter(node -> !node.leaving() && !node.zone().isEmpty())
+                        .map(KnownNode::zone)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        if (!zones.contains(zone)) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "no node is in zone \"" + Errors.shorten(zone) + '"',
+                    zones.isEmpty()
+                            ? "No node has a zone."
+                            : "The nodes are in these zones: " + String.join(", ", zones) + '.',
+                    zones.isEmpty()
+                            ? "Start each node with --zone NAME."
+                            : "Name one of them, or write DEFAULT.",
+                    0);
+        }
+    }
+
+    private Placement placement() {
+        return view.replicas().get(GroupState.CATALOG_GROUP).state().placement();
+    }
+}
