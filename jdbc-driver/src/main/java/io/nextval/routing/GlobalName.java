@@ -12,7 +12,8 @@ public record GlobalName(String schema, String name) {
         return '\'' + quoted().replace("'", "''") + '\'';
     }
 
-    private static String quoted(String identifier) {
+    /** Returns an identifier in quotes. */
+    public static String quoted(String identifier) {
         return '"' + identifier.replace("\"", "\"\"") + '"';
     }
 

@@ -32,6 +32,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
@@ -52,9 +53,28 @@ public final class LiveNode implements AutoCloseable {
     private volatile @Nullable Dispatcher open;
 
     public LiveNode(Path directory) {
+        this(directory, "", NodeConfig.BLOCK_VALIDITY_MILLIS);
+    }
+
+    public LiveNode(Path directory, String zone, long blockValidityMillis) {
         this.directory = directory;
         HostPort any = new HostPort("127.0.0.1", 0);
-        NodeConfig config = new NodeConfig("live", directory, any, null, any, any, Map.of());
+        NodeConfig config =
+                new NodeConfig(
+                        "live",
+                        directory,
+                        any,
+                        null,
+                        any,
+                        any,
+                        Map.of(),
+                        SecurityConfig.TRUST,
+                        blockValidityMillis,
+                        List.of(),
+                        zone,
+                        false,
+                        NodeConfig.SLOW_CALL_MILLIS,
+                        null);
         groups =
                 new NodeGroups(
                         config,

@@ -99,6 +99,9 @@ final class SequenceCommand {
             } else {
                 global.add(text);
                 splice.replace(index, name.next() - 1, sequence.quoted());
+                if (sql.isWord(0, "alter") && isRename(name.next())) {
+                    return rename(name, sequence, splice);
+                }
             }
             if (!sql.isSymbol(name.next(), ",")) {
                 break;
@@ -119,6 +122,45 @@ final class SequenceCommand {
         String text = splice.rest();
         boolean several = global.size() > 1 && sql.isWord(0, "drop");
         return new Route.ToCluster(several ? dropOfSeveral(text, names) : text, false);
+    }
+
+    private boolean isRename(int index) {
+        return sql.areWords(index, "rename", "to") || sql.areWords(index, "set", "schema");
+    }
+
+    /**
+     * Routes RENAME TO or SET SCHEMA of a global sequence. The new name must be global too, or
+     * later statements would look for the sequence in the database.
+     *
+     * @param splice has the text up to the old name
+     */
+    private Route rename(SqlText.Name old, GlobalName from, Splice splice) {
+        boolean setsSchema = sql.isWord(old.next(), "set");
+        int index = old.next() + 2;
+        SqlText.Name written = sql.name(index);
+        if (written == null || written.qualifier() != null) {
+            return new Route.ToCluster(
+                    splice.rest(), false); // the cluster reports the syntax error
+        }
+        GlobalName to =
+                setsSchema
+                        ? listed.find(written.name(), old.name())
+                        : listed.find(old.qualifier(), written.name());
+        if (to == null) {
+            return new Route.Refused(
+                    "the global sequence "
+                            + from
+                            + " cannot get a name that is not global; add the new name to nextval.sequences");
+        } else if (!setsSchema && !to.schema().equals(from.schema())) {
+            return new Route.Refused(
+                    "the global sequence "
+                            + from
+                            + " cannot be renamed to "
+                            + to
+                            + ", which is in another schema of the cluster; use a direct connection to the cluster");
+        }
+        String text = GlobalName.quoted(setsSchema ? to.schema() : to.name());
+        return new Route.ToCluster(splice.replace(index, written.next() - 1, text).rest(), false);
     }
 
     /**

@@ -55,6 +55,18 @@ final class SharedSequencesIT {
     }
 
     @Test
+    void onlyTheOwnerRenamesAGlobalSequence() throws SQLException {
+        String rename = "ALTER SEQUENCE parcels_seq RENAME TO orders";
+        Sql.execute(east, CREATE, DRAW);
+
+        assertThatThrownBy(() -> Sql.execute(west, rename))
+                .hasMessageContaining("nextval.owner=true");
+        Sql.execute(east + "&nextval.owner=true", rename);
+
+        assertThat(Sql.numbers(west, "select nextval('orders')")).containsExactly(51L);
+    }
+
+    @Test
     void aSequenceIsNotMadeAnewUnderAnotherDatabase() throws SQLException {
         assertThat(warnings(east, DROP, CREATE)).isEmpty();
         assertThat(draw(east)).isEqualTo(1);

@@ -133,7 +133,9 @@ final class HelpText {
                 ALTER CLUSTER ADD HOST 'name'
                 ALTER CLUSTER REMOVE NODE name
                 ALTER CLUSTER SET REPLICAS { 3 | 5 | 7 }
-                EXPLAIN ALTER CLUSTER REMOVE NODE name shows the effects without removing the node.\
+                ALTER CLUSTER SET GROUPS { n | DEFAULT }
+                ALTER CLUSTER SET LEADER ZONE { 'zone' | DEFAULT }
+                EXPLAIN before REMOVE NODE or SET GROUPS shows the effects, and changes nothing.\
                 """);
         statements.put(
                 "ALTER SEQUENCE",
@@ -145,6 +147,8 @@ final class HelpText {
                 ALTER SEQUENCE name ADVANCE COUNTERS (series, date, last_value [, is_called]), …
                 ALTER SEQUENCE name NEW COUNTERS SKIP n
                 ALTER SEQUENCE [IF EXISTS] name OWNER TO user
+                ALTER SEQUENCE [IF EXISTS] name RENAME TO new_name
+                ALTER SEQUENCE [IF EXISTS] name SET SCHEMA new_schema
                 limit:  n | DEFAULT | UNLIMITED
                 """
                         + options);
@@ -159,7 +163,8 @@ final class HelpText {
                 "EXPLAIN",
                 """
                 EXPLAIN SELECT nextval('name')
-                EXPLAIN ALTER CLUSTER REMOVE NODE name\
+                EXPLAIN ALTER CLUSTER REMOVE NODE name
+                EXPLAIN ALTER CLUSTER SET GROUPS { n | DEFAULT }\
                 """);
         statements.put(
                 "NEXTVAL",

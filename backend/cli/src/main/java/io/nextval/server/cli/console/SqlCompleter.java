@@ -46,7 +46,10 @@ final class SqlCompleter implements Completer {
                     "USERS");
 
     private static final List<String> OF_CLUSTER =
-            List.of("ADD HOST", "REMOVE NODE", "SET REPLICAS");
+            List.of("ADD HOST", "REMOVE NODE", "SET GROUPS", "SET LEADER ZONE", "SET REPLICAS");
+
+    private static final List<String> CLUSTER_SETTINGS =
+            List.of("GROUPS", "LEADER ZONE", "REPLICAS");
 
     private static final List<String> PERIODS = List.of("YEAR", "MONTH", "DAY");
 
@@ -123,6 +126,10 @@ final class SqlCompleter implements Completer {
             default -> {
                 if (isNext(words, "ALTER", "CLUSTER")) {
                     add(candidates, OF_CLUSTER, word);
+                } else if (isNext(words, "CLUSTER", "SET")) {
+                    add(candidates, CLUSTER_SETTINGS, word);
+                } else if (before.equals("RENAME")) {
+                    add(candidates, List.of("TO"), word);
                 } else if (before.equals("PER")) {
                     add(candidates, PERIODS, word);
                 } else if (isNext(words, "REMOVE", "NODE")) {

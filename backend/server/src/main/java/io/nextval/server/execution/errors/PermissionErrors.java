@@ -32,8 +32,7 @@ public final class PermissionErrors {
     /** ALTER CLUSTER by a user who is not a superuser. */
     public static SqlException cluster() {
         return of(
-                "permission denied to alter the cluster",
-                "Only superusers may change the cluster's membership.");
+                "permission denied to alter the cluster", "Only superusers may run ALTER CLUSTER.");
     }
 
     public static SqlException setRole(String name) {

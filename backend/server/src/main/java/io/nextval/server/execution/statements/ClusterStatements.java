@@ -42,7 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** What becomes of a statement about the members of the cluster. Any thread; never waits. */
+/** Plans and explains ALTER CLUSTER. Any thread; never waits. */
 final class ClusterStatements {
     private static final List<ResultColumn> LINES = List.of(new ResultColumn("QUERY PLAN", "text"));
 
@@ -179,9 +179,11 @@ final class ClusterStatements {
                 0);
     }
 
-    /** True for EXPLAIN of a statement about the members. */
+    /** True for the EXPLAIN statements that {@link #explain} answers. */
     static boolean isExplained(Statement statement) {
-        return statement instanceof Explain explain && explain.statement() instanceof RemoveNode;
+        return statement instanceof Explain explain
+                && (explain.statement() instanceof RemoveNode
+                        || explain.statement() instanceof SetGroups);
     }
 
     /** The program of a statement for which {@link #isExplained} holds. */
@@ -190,13 +192,16 @@ final class ClusterStatements {
     }
 
     /**
-     * What would follow, and changes nothing. Clients are sent to the catalog's leader.
+     * Shows what the statement would do. For a removal, clients are sent to the catalog's leader.
      *
      * @throws SqlException 42501 not a superuser
      */
     StatementRouter.Outcome explain(Explain explain, PlanningContext context) throws SqlException {
         if (!context.actor().unlimited()) {
             throw PermissionErrors.cluster();
+        }
+        if (explain.statement() instanceof SetGroups set) {
+            return new StatementRouter.Answered(result(groupStatements.explain(set)));
         }
         String node = ((RemoveNode) explain.statement()).node();
         return new StatementRouter.Later(
@@ -209,8 +214,12 @@ final class ClusterStatements {
             return new Redirect(
                     RedirectReason.NOT_LEADER, catalog().group(), catalog().leaderHint());
         }
+        return result(NodeRemovalPlan.of(node, cluster.get()).lines());
+    }
+
+    private static Frame result(List<String> lines) {
         List<List<@Nullable Object>> rows = new ArrayList<>();
-        for (String line : NodeRemovalPlan.of(node, cluster.get()).lines()) {
+        for (String line : lines) {
             rows.add(Collections.singletonList(line));
         }
         return new Result(LINES, rows, -1, List.of());

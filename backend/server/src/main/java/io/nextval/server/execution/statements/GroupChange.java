@@ -1,12 +1,15 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.command.Task;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.catalog.Placement;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
+import io.nextval.wire.SlotRun;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +48,32 @@ record GroupChange(int existing, int wanted, MemoryReport memory) {
                     "Choose fewer groups, or give every node a larger heap.",
                     0);
         }
+    }
+
+    /** Describes the steps that lead from this slot map to the wanted groups, one per line. */
+    List<String> steps(List<SlotRun> slots) {
+        List<String> steps = new ArrayList<>();
+        for (int group = existing + 1; group <= wanted; group++) {
+            steps.add("Add group " + group);
+        }
+        for (Task.MoveSlots move : SlotPlan.moves(slots, wanted)) {
+            steps.add(
+                    "Move slots "
+                            + move.firstSlot()
+                            + " to "
+                            + move.lastSlot()
+                            + " from group "
+                            + move.from()
+                            + " to group "
+                            + move.to());
+        }
+        if (steps.isEmpty()) {
+            steps.add("No slots move");
+        }
+        for (int group = wanted + 1; group <= existing; group++) {
+            steps.add("Keep group " + group + " without slots");
+        }
+        return steps;
     }
 
     /** What an operator should know about memory before the groups are added. */

@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.groups.GroupCount;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.state.GroupState;
@@ -14,6 +15,7 @@ import io.nextval.sql.statement.SetLeaderZone;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Ticket;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -46,16 +48,11 @@ final class GroupStatements {
             return planned.proposed(
                     new SetGroupsCommand(ticket, SetGroupsCommand.AUTOMATIC), messages);
         }
-        int groups = GroupChange.checked(number);
-        Placement placement = placement();
-        GroupChange change = new GroupChange(placement.groups(), groups, view.memory());
-        if (!placement.fixed() || placement.wantedGroups() != groups) {
-            change.checkMemory();
-        }
+        GroupChange change = checked(number);
         for (String warning : change.warnings()) {
             messages = messages.and(new Notice(SqlState.WARNING, warning));
         }
-        return planned.proposed(new SetGroupsCommand(ticket, groups), messages);
+        return planned.proposed(new SetGroupsCommand(ticket, change.wanted()), messages);
     }
 
     /**
@@ -68,6 +65,42 @@ final class GroupStatements {
             checkZone(zone);
         }
         return planned.proposed(new SetLeaderZoneCommand(ticket, zone == null ? "" : zone));
+    }
+
+    /**
+     * The lines of EXPLAIN: the groups to add and the slots to move.
+     *
+     * @throws SqlException what the statement itself would throw
+     */
+    List<String> explain(SetGroups set) throws SqlException {
+        Placement placement = placement();
+        Long number = set.groups();
+        int nodes = (int) view.knownNodes().stream().filter(node -> !node.leaving()).count();
+        GroupChange change =
+                number == null
+                        ? new GroupChange(
+                                placement.groups(),
+                                GroupCount.automatic(nodes, placement.wantedGroups()),
+                                view.memory())
+                        : checked(number);
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Groups with slots: "
+                        + change.wanted()
+                        + (number == null ? ", following the number of nodes" : ", fixed"));
+        lines.addAll(change.steps(placement.slots()));
+        change.warnings().forEach(warning -> lines.add("Warning: " + warning));
+        return lines;
+    }
+
+    private GroupChange checked(long number) throws SqlException {
+        Placement placement = placement();
+        GroupChange change =
+                new GroupChange(placement.groups(), GroupChange.checked(number), view.memory());
+        if (!placement.fixed() || placement.wantedGroups() != number) {
+            change.checkMemory();
+        }
+        return change;
     }
 
     private void checkZone(String zone) throws SqlException {
