@@ -48,10 +48,13 @@ final class ConfigurationDoc {
             | property | default | description |
             |---|---|---|
             | `nextval.raft.groups` | number of initial nodes, at least 3 | Number of sequencer \
-            groups, the Raft groups over which the sequences are sharded. Read only when a \
-            cluster is bootstrapped with `peers`, and must be the same on all initial nodes. A \
-            node that starts without `peers` or `join` creates one sequencer group. Fewer groups \
-            give more throughput if all nodes share a few processors. |
+            groups, the Raft groups over which the sequences are sharded. \
+            Applies when a cluster is bootstrapped with `peers`, and must be the same on all \
+            initial nodes. While it is set, the groups do not [follow the \
+            nodes](scaling.md). A node that starts without `peers` or `join` creates one \
+            sequencer group. |
+            | `nextval.raft.regroupSeconds` | `30` | Seconds for which the number of nodes \
+            must stay the same before the cluster adjusts its groups. |
             | `nextval.raft.replaceVoterAfterMillis` | `60000` | Milliseconds for which a voter \
             may fail to follow the log before a learner replaces it. Keep it above the time that \
             a restart takes. |

@@ -119,10 +119,10 @@ class BatchCodecTest {
 
     @Test
     void namesAnUnknownCommandAndItsPlace() {
-        assertThatThrownBy(() -> decode(HEX.parseHex("0100012a03aabbcc")))
+        assertThatThrownBy(() -> decode(HEX.parseHex("0100013f03aabbcc")))
                 .isInstanceOf(CommandFormatException.class)
                 .hasMessageContaining(
-                        "unknown command tag 42 (3 bytes; written by another version?)")
+                        "unknown command tag 63 (3 bytes; written by another version?)")
                 .hasMessageContaining("at byte 5");
     }
 

@@ -52,7 +52,27 @@ final class SampleCommands {
                                 .pack()
                                 .get(0)));
         all.addAll(counters());
+        all.addAll(transfers());
         return all;
+    }
+
+    /** What came with added groups, slot moves and renames. */
+    private static List<Command> transfers() {
+        Task.MoveSlots move = new Task.MoveSlots(0, 4095, 1, 64);
+        Task.Transfer rename =
+                new Task.RenameSequence(
+                        new Target("public", "a"), new Target("ä", "数列"), 7, true, false);
+        return List.of(
+                new BeginTaskCommand(FIRST, rename),
+                new BeginMoveCommand(move),
+                new FreezeCommand(3, rename, 5),
+                new OfferCommand(3, move, Long.MIN_VALUE, new TransferSize(1, 2, 3, 4, 5, 6)),
+                new ChunkCommand(3, -1, 0, new byte[] {1, -2}, null),
+                new ChunkCommand(3, -1, 1, new byte[0], -7),
+                new AddGroupCommand(4, List.of("n1", "n2~a")),
+                new PlanGroupsCommand(5),
+                new SetGroupsCommand(FIRST, 0),
+                new SetLeaderZoneCommand(EXTREME, "zürich"));
     }
 
     /** What came with series, periods and formats. */

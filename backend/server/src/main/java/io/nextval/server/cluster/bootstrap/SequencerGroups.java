@@ -15,7 +15,7 @@ public final class SequencerGroups {
     private static final int GROUPS_MIN = 3;
     private static final int PROCESSORS_OF_A_LEADER = 2;
 
-    /** Read at the first start of a cluster; must be the same on all its nodes. */
+    /** Sets the number at the first start of a cluster; must be the same on all its nodes. */
     private static final String PROPERTY = "nextval.raft.groups";
 
     private SequencerGroups() {}
