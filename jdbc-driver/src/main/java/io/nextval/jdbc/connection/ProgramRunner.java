@@ -126,10 +126,12 @@ final class ProgramRunner {
                         : database.execute(
                                 program, Arrays.asList(parameters), session.zone(), deadline);
         List<SequenceRef> sequences = program.program().sequences();
-        if (program.isRename()) {
+        if (!program.isRename()) {
+            sequences.forEach(session.numbers()::forget);
+        } else if (answer.notices().isEmpty()) {
             session.numbers().rename(sequences.get(0), sequences.get(1));
         } else {
-            sequences.forEach(session.numbers()::forget);
+            session.numbers().forget(sequences.get(0)); // IF EXISTS found no sequence
         }
         if (tag.equals(DROP_SCHEMA)) {
             session.numbers().doubtAll();

@@ -108,6 +108,7 @@ public final class SessionNumbers {
     /** The sequence was renamed, and keeps its number. */
     public void rename(SequenceRef from, SequenceRef to) {
         Current number = numbers.remove(from);
+        forget(to); // an earlier sequence of that name
         if (number != null) {
             numbers.put(to, number);
             latest = null;
