@@ -70,6 +70,10 @@ tests:
       - {series: 'nextval_group_has_leader{job="nextval", instance="db2", group="1"}', values: '1x19 stale'}
       - {series: 'nextval_group_has_leader{job="nextval", instance="db1", group="2"}', values: '0x60'}
       - {series: 'nextval_group_has_leader{job="nextval", instance="db4", group="2"}', values: '1x60'}
+      - {series: 'nextval_group_slots{job="nextval", instance="db1", group="1"}', values: '2048x60'}
+      # No sequence depends on a group without slots.
+      - {series: 'nextval_group_has_leader{job="nextval", instance="db1", group="3"}', values: '0x60'}
+      - {series: 'nextval_group_slots{job="nextval", instance="db1", group="3"}', values: '0x60'}
     promql_expr_test:
       - {eval_time: 6m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
       - eval_time: 10m

@@ -19,7 +19,9 @@ groups:
             permanently lost, see docs/recovery.md.
 
       - alert: NextvalNoLeader
-        expr: max by (job, group) (nextval_group_has_leader) == 0
+        expr: >-
+          max by (job, group) (nextval_group_has_leader) == 0
+          unless max by (job, group) (nextval_group_slots) == 0
         for: 2m
         labels:
           severity: critical

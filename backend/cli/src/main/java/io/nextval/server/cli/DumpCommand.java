@@ -2,6 +2,8 @@ package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.ClusterDump;
 import io.nextval.server.cli.backup.PrivateFile;
+import io.nextval.server.cli.backup.RenamedException;
+import io.nextval.server.cli.backup.TransferMark;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
 import io.nextval.sql.SqlState;
@@ -14,7 +16,9 @@ import picocli.CommandLine.Option;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,6 +42,8 @@ import java.util.concurrent.Callable;
             ConnectionOptions.EXIT_HELP
         })
 final class DumpCommand implements Callable<Integer> {
+
+    private static final int ATTEMPTS_MAX = 20;
 
     private final Streams streams;
     private final Map<String, String> environment;
@@ -78,21 +84,75 @@ final class DumpCommand implements Callable<Integer> {
         }
         String password = passwords.get("Password: ", streams, environment);
         try (Connection cluster = connection.connect(password, environment)) {
-            if (file == null) {
+            if (file != null) {
+                repeat(() -> PrivateFile.write(file, out -> dump(cluster, out)));
+            } else {
                 Writer out = new BufferedWriter(streams.out());
-                dump(cluster, out);
+                stream(cluster, out);
                 out.flush();
                 if (streams.out().checkError()) {
                     throw new IOException("standard output is closed or full");
                 }
-            } else {
-                PrivateFile.write(file, out -> dump(cluster, out));
             }
             return 0;
         } catch (SQLException e) {
             throw failed(reason(e), e);
         } catch (IOException e) {
             throw failed(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Standard output cannot be taken back, so attempts go to a private temporary file first. */
+    private void stream(Connection cluster, Writer out) throws SQLException, IOException {
+        Path spool = TransferMark.read(cluster).supported() ? temporaryFile() : null;
+        if (spool == null) {
+            dump(cluster, out);
+            return;
+        }
+        try {
+            repeat(
+                    () -> {
+                        try (Writer attempt = Files.newBufferedWriter(spool)) {
+                            dump(cluster, attempt);
+                        }
+                    });
+            try (Reader complete = Files.newBufferedReader(spool)) {
+                complete.transferTo(out);
+            }
+        } finally {
+            Files.deleteIfExists(spool);
+        }
+    }
+
+    /** Null without a writable temporary directory, as in a read-only container. */
+    private static @Nullable Path temporaryFile() {
+        try {
+            Path file = Files.createTempFile("nextval-dump-", ".sql");
+            file.toFile().deleteOnExit();
+            return file;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    private interface Attempt {
+        void run() throws SQLException, IOException;
+    }
+
+    private static void repeat(Attempt attempt) throws SQLException, IOException {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                attempt.run();
+                return;
+            } catch (RenamedException e) {
+                if (attempts == ATTEMPTS_MAX) {
+                    throw new IOException(
+                            "sequences were renamed during each of "
+                                    + ATTEMPTS_MAX
+                                    + " attempts; try again when the renaming has ended",
+                            e);
+                }
+            }
         }
     }
 

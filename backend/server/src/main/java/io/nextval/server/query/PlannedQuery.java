@@ -77,8 +77,9 @@ record PlannedQuery(
     }
 
     /**
-     * True if it only lists sequences for people. Of all other views, and of sequences that are
-     * read as tables, programs make statements and numbers, so an old answer would be wrong.
+     * True if it only lists sequences or moves for people. Of all other views, and of sequences
+     * that are read as tables, programs make statements and numbers, so an old answer would be
+     * wrong.
      */
     boolean lists() {
         return scans.stream()
@@ -87,6 +88,7 @@ record PlannedQuery(
                                 scan.relation() instanceof Relation.View view
                                         && (view.view() == CatalogView.NEXTVAL_SEQUENCES
                                                 || view.view() == CatalogView.PG_SEQUENCES
+                                                || view.view() == CatalogView.MOVES
                                                 || view.view().fill() == CatalogView.Fill.FIGURES
                                                 || view.view().fill() == CatalogView.Fill.HINTS));
     }

@@ -328,7 +328,7 @@ final class QueryEngine {
                 catalog,
                 source.nodes(),
                 source.groups(),
-                source.slots(),
+                source.moves(),
                 source.settings(),
                 ClusterReport.EMPTY,
                 List.of(),

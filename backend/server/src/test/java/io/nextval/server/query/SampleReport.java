@@ -1,5 +1,6 @@
 package io.nextval.server.query;
 
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.monitoring.clusterstatus.ActivitySecond;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
@@ -58,7 +59,8 @@ final class SampleReport {
                                     Problem.Kind.NODE_DOWN,
                                     "node n3",
                                     "node n3 does not answer",
-                                    "start it")));
+                                    "start it")),
+                    MoveProgress.NONE);
 
     private SampleReport() {}
 

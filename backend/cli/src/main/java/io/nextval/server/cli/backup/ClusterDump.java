@@ -65,6 +65,7 @@ public final class ClusterDump {
      * @param margin how many steps further than it is each sequence begins in the script
      * @return what a person should know of it; empty if there is nothing
      * @throws SQLException 42501 if the user is no superuser
+     * @throws RenamedException if what was written is void; it then lacks its last line
      */
     public static String write(Connection cluster, long margin, Writer out)
             throws SQLException, IOException {
@@ -74,6 +75,7 @@ public final class ClusterDump {
     }
 
     private void write() throws SQLException, IOException {
+        TransferMark start = TransferMark.read(cluster);
         List<DumpPages.Sequence> page = pages.sequences("", "");
         List<DumpPages.Item> newSchemas = unwritten("schema", schemas);
         List<DumpPages.Item> newUsers = unwritten("user", users);
@@ -109,6 +111,7 @@ public final class ClusterDump {
                     reason(),
                     packed -> out.write(new AddAccounts(source.name(), packed).toSql() + ";\n"));
         }
+        RenamedException.check(cluster, start);
         String checksum = out.checksum();
         out.write(
                 DumpMarks.LAST

@@ -4,6 +4,8 @@ import io.nextval.server.cli.backup.AccountPages;
 import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyPages;
+import io.nextval.server.cli.backup.RenamedException;
+import io.nextval.server.cli.backup.TransferMark;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
@@ -41,6 +43,7 @@ final class ClusterRecords implements Records, AutoCloseable {
     }
 
     private final Connection source;
+    private final TransferMark start;
 
     /** By the names there. */
     private final Map<QualifiedName, Pair> pairs = new LinkedHashMap<>();
@@ -58,6 +61,7 @@ final class ClusterRecords implements Records, AutoCloseable {
      */
     ClusterRecords(Connection source, List<Finding> findings, String schema) throws SQLException {
         this.source = source;
+        this.start = TransferMark.read(source);
         for (Finding finding : findings) {
             if (finding instanceof SourceSequence sequence) {
                 QualifiedName there = NextvalCatalog.nameOf(sequence);
@@ -197,6 +201,7 @@ final class ClusterRecords implements Records, AutoCloseable {
                         packed -> to.accounts(new AddAccounts(pair.here(), packed)));
             }
         }
+        RenamedException.check(source, start);
     }
 
     /** The statements that give sequences here the quotas that they have there. */

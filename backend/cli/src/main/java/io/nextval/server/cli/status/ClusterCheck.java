@@ -80,7 +80,9 @@ final class ClusterCheck {
                                         Kind.NODE_DOWN,
                                         "node " + id,
                                         "node " + id + " does not answer"));
-        groups.forEach(group -> check(group, problems));
+        groups.stream()
+                .filter(group -> !status.isIdle(group))
+                .forEach(group -> check(group, problems));
         // Duplicates are matched by text, so the texts here must equal those of HealthChecks.
         status.problems().forEach(p -> problems.put(p.text(), p)); // these have advice
         return new ClusterStatus(
@@ -91,7 +93,8 @@ final class ClusterCheck {
                 status.history(),
                 status.endings(),
                 status.events(),
-                new ArrayList<>(problems.values()));
+                new ArrayList<>(problems.values()),
+                status.moves());
     }
 
     private static void add(Map<String, Problem> problems, Kind kind, String subject, String text) {
@@ -132,7 +135,11 @@ final class ClusterCheck {
         } else {
             answers.forEach(
                     (id, node) -> {
-                        if (believed(node, group.id()).isEmpty()) {
+                        // A node may not have created the newest group yet.
+                        boolean hasGroup =
+                                node.topology().groups().stream()
+                                        .anyMatch(g -> g.group() == group.id());
+                        if (hasGroup && believed(node, group.id()).isEmpty()) {
                             String subject = "node " + id;
                             String text = subject + " hears no leader of " + name;
                             add(problems, Kind.LEADER_UNHEARD, subject, text);

@@ -26,7 +26,8 @@ public record ClusterStatus(
         List<Tick> history,
         List<Ending> endings,
         List<Event> events,
-        List<Problem> problems) {
+        List<Problem> problems,
+        Moves moves) {
 
     public ClusterStatus {
         nodes = List.copyOf(nodes);
@@ -37,11 +38,25 @@ public record ClusterStatus(
         problems = List.copyOf(problems);
     }
 
+    /** That of a cluster whose slots stay where they are. */
+    public ClusterStatus(
+            String cluster,
+            String seenBy,
+            List<Node> nodes,
+            List<Group> groups,
+            List<Tick> history,
+            List<Ending> endings,
+            List<Event> events,
+            List<Problem> problems) {
+        this(cluster, seenBy, nodes, groups, history, endings, events, problems, Moves.NONE);
+    }
+
     /** The same with the sequences that end soon, and what is not well about them. */
     public ClusterStatus with(List<Ending> found) {
         List<Problem> all = new ArrayList<>(problems);
         all.addAll(ExhaustionReport.problems(found));
-        return new ClusterStatus(cluster, seenBy, nodes, groups, history, found, events, all);
+        return new ClusterStatus(
+                cluster, seenBy, nodes, groups, history, found, events, all, moves);
     }
 
     /** True if nothing is the matter. */
@@ -49,9 +64,19 @@ public record ClusterStatus(
         return problems.isEmpty();
     }
 
+    /**
+     * Whether the slots are assigned, and all to other groups, so that no sequence needs this one.
+     */
+    boolean isIdle(Group group) {
+        return group.id() != 0
+                && group.slots() == 0
+                && groups.stream().anyMatch(other -> other.slots() > 0);
+    }
+
     /** How many more nodes may fail; null if the voters of some group are not known. */
     public @Nullable FaultTolerance tolerance() {
-        List<List<String>> voters = groups.stream().map(Group::voters).toList();
+        List<List<String>> voters =
+                groups.stream().filter(group -> !isIdle(group)).map(Group::voters).toList();
         List<String> live = nodes.stream().filter(Node::up).map(Node::id).toList();
         return voters.isEmpty() || voters.contains(List.<String>of())
                 ? null
@@ -134,6 +159,16 @@ public record ClusterStatus(
      */
     public record Member(
             String node, String role, @Nullable Long behind, @Nullable Long behindSeconds) {}
+
+    /**
+     * The progress of slot moves.
+     *
+     * @param abortReason why the latest move was aborted; empty if it was not, or if no slots are
+     *     left
+     */
+    public record Moves(int slotsLeft, String abortReason) {
+        static final Moves NONE = new Moves(0, "");
+    }
 
     /** What all nodes did in one second. */
     public record Tick(

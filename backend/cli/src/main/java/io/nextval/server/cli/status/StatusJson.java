@@ -36,6 +36,8 @@ public final class StatusJson {
         fields.put("groups", status.groups().stream().map(StatusJson::group).toList());
         fields.put("ending_sequences", status.endings().stream().map(StatusJson::ending).toList());
         fields.put("events", status.events().stream().map(StatusJson::event).toList());
+        fields.put("slots_to_move", status.moves().slotsLeft());
+        fields.put("move_abort_reason", nullIfEmpty(status.moves().abortReason()));
         FaultTolerance tolerance = status.tolerance();
         fields.put("tolerated_failures", tolerance == null ? null : tolerance.failures());
         return JsonText.of(fields);

@@ -4,6 +4,7 @@ import io.nextval.server.cli.status.ClusterStatus.Activity;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Group;
 import io.nextval.server.cli.status.ClusterStatus.Member;
+import io.nextval.server.cli.status.ClusterStatus.Moves;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
@@ -103,7 +104,32 @@ public final class StatusQueries {
                 history,
                 List.of(),
                 events,
-                problems);
+                problems,
+                moves());
+    }
+
+    private Moves moves() throws SQLException {
+        int[] left = {0};
+        each(
+                "SELECT * FROM nextval.groups",
+                r -> {
+                    if (has(r, "planned_slots")) { // not in older versions
+                        left[0] += Math.max(0, r.getInt("slots") - r.getInt("planned_slots"));
+                    }
+                });
+        return left[0] == 0 ? Moves.NONE : new Moves(left[0], abortReason());
+    }
+
+    private String abortReason() {
+        List<String> reason = new ArrayList<>();
+        try {
+            each(
+                    "SELECT reason FROM nextval.moves WHERE sequences IS NOT NULL ORDER BY move DESC LIMIT 1",
+                    r -> reason.add(text(r, "reason")));
+        } catch (SQLException e) {
+            return ""; // this node lags behind the catalog; the rest of the status is still useful
+        }
+        return String.join("", reason);
     }
 
     private List<Node> nodes(boolean tells) throws SQLException {

@@ -7,6 +7,7 @@ import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
 
 import org.jspecify.annotations.Nullable;
@@ -150,7 +151,9 @@ public final class StatusText {
         return status.nodes().size() == 2 ? "learner until a third node joins" : "learner";
     }
 
-    /** The groups, and below them how many more failures the weakest tolerates. */
+    /**
+     * The groups, and below them how many more failures the weakest tolerates, and any slot moves.
+     */
     List<String> groups() {
         Columns table =
                 new Columns()
@@ -176,6 +179,10 @@ public final class StatusText {
         FaultTolerance tolerance = status.tolerance();
         if (tolerance != null) {
             lines.addAll(List.of("", tolerance.text()));
+        }
+        String moves = MoveProgress.text(status.moves().slotsLeft(), status.moves().abortReason());
+        if (!moves.isEmpty()) {
+            lines.add(moves);
         }
         return lines;
     }

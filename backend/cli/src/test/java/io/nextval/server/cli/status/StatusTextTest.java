@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -129,5 +130,30 @@ class StatusTextTest {
                                 .map(BigDecimal::new)
                                 .map(StatusText::amount))
                 .containsExactly("0", "0.0", "0.4", "10.0", "10", "1,234,568");
+    }
+
+    @Test
+    void showsMovesAndToleratesAGroupThatIsBeingCreated() {
+        ClusterStatus before = Examples.limping();
+        List<ClusterStatus.Group> groups = new ArrayList<>(before.groups());
+        groups.add(new ClusterStatus.Group(2, 0, "", null, List.of()));
+        ClusterStatus status =
+                new ClusterStatus(
+                        before.cluster(),
+                        "n1",
+                        before.nodes(),
+                        groups,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new ClusterStatus.Moves(2048, "group 2 would exceed its limit on grants"));
+
+        assertThat(StatusText.of(status))
+                .endsWith(
+                        "the cluster cannot tolerate a node failure",
+                        "slots are moving between groups: 2,048 left; the last move was aborted: group 2 would exceed its limit on grants");
+        assertThat(StatusJson.of(status, Instant.EPOCH))
+                .contains("\"slots_to_move\": 2048, \"move_abort_reason\": \"group 2 would");
     }
 }

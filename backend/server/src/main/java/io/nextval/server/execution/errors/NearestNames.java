@@ -1,14 +1,13 @@
 package io.nextval.server.execution.errors;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.query.SimilarName;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.text.NearestName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.Failure;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
@@ -26,11 +25,11 @@ public final class NearestNames {
     private static final int LOOKING_MAX = 8;
     private static final long LOOK_MILLIS_MAX = 1_000;
 
-    private final ClusterView view;
+    private final GroupReads reads;
     private final Semaphore looking = new Semaphore(LOOKING_MAX);
 
     public NearestNames(ClusterView view) {
-        this.view = view;
+        this.reads = new GroupReads(view);
     }
 
     /**
@@ -41,16 +40,10 @@ public final class NearestNames {
         if (!failure.hint().isEmpty() || !looking.tryAcquire()) {
             return CompletableFuture.completedFuture(failure);
         }
-        List<CompletableFuture<List<String>>> looks = new ArrayList<>();
-        for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                looks.add(replica.read(state -> nearest(state, schema, name)));
-            }
-        }
-        return CompletableFuture.allOf(looks.toArray(CompletableFuture[]::new))
+        return reads.all(state -> nearest(state, schema, name))
                 .orTimeout(LOOK_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .handle(
-                        (all, problem) -> {
+                        (looks, problem) -> {
                             looking.release();
                             return problem == null ? best(failure, schema, name, looks) : failure;
                         });
@@ -62,12 +55,9 @@ public final class NearestNames {
     }
 
     private static Failure best(
-            Failure failure,
-            String schema,
-            String name,
-            List<CompletableFuture<List<String>>> looks) {
+            Failure failure, String schema, String name, List<List<String>> looks) {
         TreeSet<String> found = new TreeSet<>();
-        looks.forEach(look -> found.addAll(look.join()));
+        looks.forEach(found::addAll);
         if (found.isEmpty()) {
             return failure;
         }

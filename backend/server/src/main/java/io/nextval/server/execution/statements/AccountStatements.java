@@ -1,6 +1,8 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
@@ -9,7 +11,6 @@ import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
@@ -58,9 +59,11 @@ final class AccountStatements {
     private static final int READING = Privileges.USAGE | Privileges.SELECT;
 
     private final ClusterView view;
+    private final GroupReads reads;
 
     AccountStatements(ClusterView view) {
         this.view = view;
+        this.reads = new GroupReads(view);
     }
 
     /** What a driver does with the call; it asks for the sequence's name if that is missing. */
@@ -281,20 +284,18 @@ final class AccountStatements {
 
     private CompletableFuture<Frame> settled(
             AccountCall call, SequenceName name, CounterChoice choice, PlanningContext context) {
-        int slot = Slots.of(name.schema(), name.name());
-        int group = Slots.owner(view.slots(), slot);
-        GroupReplica replica = view.replica(group);
-        if (replica == null) {
-            return CompletableFuture.completedFuture(
-                    new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
+        if (view.slots().isEmpty()) {
+            return CompletableFuture.completedFuture(new Redirect(RedirectReason.NOT_READY, 0, ""));
         }
-        return replica.read(
-                        state -> {
-                            SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
+        return reads.named(
+                        name,
+                        (state, sequence) -> {
+                            SequenceInfo info = NameLookup.INFO.find(state, sequence);
                             return info == null ? null : Found.of(state, info, choice);
                         })
                 .thenApply(
-                        found -> {
+                        read -> {
+                            Found found = read.orElse(null);
                             if (found == null) {
                                 return FailureFrames.of(
                                         SqlState.UNDEFINED_TABLE,

@@ -1,10 +1,11 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.SequenceName;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.Reading;
 import io.nextval.sql.SqlException;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -44,6 +46,7 @@ import java.util.stream.Stream;
 final class BacktickNames {
 
     private final ClusterView view;
+    private final GroupReads reads;
     private final Executor parsers;
 
     /**
@@ -51,6 +54,7 @@ final class BacktickNames {
      */
     BacktickNames(ClusterView view, Executor parsers) {
         this.view = view;
+        this.reads = new GroupReads(view);
         this.parsers = parsers;
     }
 
@@ -118,12 +122,10 @@ final class BacktickNames {
 
     /** Asks whether a sequence exists; null if the group that could tell is not known yet. */
     private @Nullable CompletableFuture<Boolean> exists(QualifiedName name, String schema) {
-        String in = Schemas.nameOf(name, schema);
-        int group = Slots.owner(view.slots(), Slots.of(in, name.name()));
-        GroupReplica owner = view.replica(group);
-        return owner == null
+        SequenceName sequence = new SequenceName(Schemas.nameOf(name, schema), name.name());
+        return view.slots().isEmpty()
                 ? null
-                : owner.read(state -> state.sequenceInfo(in, name.name()) != null);
+                : reads.named(sequence, NameLookup.INFO).thenApply(Optional::isPresent);
     }
 
     /** The sequences that a statement names, in its order. */

@@ -1,13 +1,12 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
@@ -60,6 +59,7 @@ final class CounterParts {
     private static final int ACCOUNTS_MAX = 2_000;
 
     private final ClusterView view;
+    private final GroupReads reads;
     private final Executor encoders;
 
     /**
@@ -98,6 +98,7 @@ final class CounterParts {
 
     CounterParts(ClusterView view, Executor encoders) {
         this.view = view;
+        this.reads = new GroupReads(view);
         this.encoders = encoders;
     }
 
@@ -119,24 +120,13 @@ final class CounterParts {
                         Objects.requireNonNullElse(show.name().schema(), sessionSchema),
                         show.name().name());
         CompletableFuture<Optional<Page>> found =
-                CompletableFuture.completedFuture(Optional.empty());
-        for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                CompletableFuture<Optional<Page>> ofGroup =
-                        replica.read(
-                                state ->
-                                        Optional.ofNullable(
-                                                        state.counters()
-                                                                .list(name, state.logTimeMillis()))
-                                                .map(
-                                                        list ->
-                                                                page(
-                                                                        list,
-                                                                        from,
-                                                                        show.withAccounts())));
-                found = found.thenCombine(ofGroup, (one, other) -> one.or(() -> other));
-            }
-        }
+                reads.named(
+                        name,
+                        (state, sequence) -> {
+                            CounterList list =
+                                    state.counters().list(sequence, state.logTimeMillis());
+                            return list == null ? null : page(list, from, show.withAccounts());
+                        });
         return found.thenApplyAsync(
                 page ->
                         page.isPresent()

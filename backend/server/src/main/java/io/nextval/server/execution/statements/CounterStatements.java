@@ -2,6 +2,8 @@ package io.nextval.server.execution.statements;
 
 import io.nextval.jdbc.values.Casts;
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.CounterChoice;
@@ -11,7 +13,6 @@ import io.nextval.server.command.NumberForCommand;
 import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.command.SetValueCommand;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.context.Actors;
 import io.nextval.server.execution.context.Schemas;
@@ -60,6 +61,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Compiles and executes a {@link CounterCall}. Thread-safe; never blocks.
@@ -72,10 +74,12 @@ final class CounterStatements {
     private static final int PEEKING = Privileges.USAGE | Privileges.SELECT;
 
     private final ClusterView view;
+    private final GroupReads reads;
     private final Actors actors;
 
     CounterStatements(ClusterView view) {
         this.view = view;
+        this.reads = new GroupReads(view);
         this.actors = new Actors(view);
     }
 
@@ -171,13 +175,13 @@ final class CounterStatements {
                     request.ticket() != null
                             ? request.group()
                             : Slots.owner(view.slots(), Slots.of(name.schema(), name.name()));
-            GroupReplica replica = view.replica(group);
-            if (replica == null) {
+            boolean peeks = call.function() == CounterCall.Function.PEEKCODE;
+            if (peeks ? group < 0 : view.replica(group) == null) {
                 return new StatementRouter.Answered(
                         new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
-            } else if (call.function() == CounterCall.Function.PEEKCODE) {
+            } else if (peeks) {
                 return new StatementRouter.Later(
-                        replica.read(state -> peek(state, name, choice, actor))
+                        peek(name, choice, actor)
                                 .thenApply(
                                         frame ->
                                                 new StatementRouter.Answered(
@@ -244,19 +248,29 @@ final class CounterStatements {
         }
     }
 
+    private CompletableFuture<Frame> peek(SequenceName name, CounterChoice choice, Actor actor) {
+        return reads.named(
+                        name,
+                        (state, sequence) -> {
+                            SequenceInfo info = NameLookup.INFO.find(state, sequence);
+                            return info == null ? null : peek(state, info, choice, actor);
+                        })
+                .thenApply(
+                        frame -> frame.orElseGet(() -> previewed(Refusals.unknownRelation(name))));
+    }
+
     private static Frame peek(
-            GroupState state, SequenceName name, CounterChoice choice, Actor actor) {
-        SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
-        if (info != null && !actor.may(PEEKING, info)) {
-            return FailureFrames.of(PermissionErrors.sequence(name.name()));
-        }
-        Answer answer =
-                info == null
-                        ? Refusals.unknownRelation(name)
-                        : state.counters()
+            GroupState state, SequenceInfo info, CounterChoice choice, Actor actor) {
+        return actor.may(PEEKING, info)
+                ? previewed(
+                        state.counters()
                                 .peek(
                                         info.id(),
-                                        Today.addTo(choice, info.definition().numbering()));
+                                        Today.addTo(choice, info.definition().numbering())))
+                : FailureFrames.of(PermissionErrors.sequence(info.name()));
+    }
+
+    private static Frame previewed(Answer answer) {
         return answer instanceof Answer.Rejected refusal
                 ? FailureFrames.of(refusal, refusal.message())
                 : CountedAnswer.code(((Answer.Coded) answer).code(), List.of());

@@ -1,26 +1,30 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.LastKnownReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.NoticeText;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceList;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.wire.Notice;
-import io.nextval.wire.SlotRun;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Warns of the idempotency keys and accounts that a DROP of several sequences or of a schema
@@ -28,14 +32,16 @@ import java.util.function.Function;
  * itself. Any thread; never waits.
  */
 final class DropWarnings {
-    private final ClusterView view;
+    private final GroupReads reads;
+    private final LastKnownReads local;
     private final Executor counters;
 
     /**
      * @param counters where the sequences of a schema may be looked at, a million perhaps
      */
     DropWarnings(ClusterView view, Executor counters) {
-        this.view = view;
+        this.reads = new GroupReads(view);
+        this.local = new LastKnownReads(view);
         this.counters = counters;
     }
 
@@ -45,73 +51,61 @@ final class DropWarnings {
         if (!(command instanceof BeginTaskCommand begin)) {
             return drop;
         }
-        List<CompletableFuture<List<SequenceInfo>>> reads = new ArrayList<>();
-        for (GroupReplica replica : view.replicas().subList(1, view.replicas().size())) {
-            if (begin.task() instanceof Task.DropSequences sequences) {
-                reads.add(named(replica, sequences.namedSequences()));
-            } else if (begin.task() instanceof Task.DropSchemas schemas && schemas.cascade()) {
-                reads.add(inSchemas(replica, Set.copyOf(schemas.schemas())));
-            }
+        CompletableFuture<List<SequenceInfo>> dropped;
+        if (begin.task() instanceof Task.DropSequences sequences) {
+            dropped = named(sequences.namedSequences());
+        } else if (begin.task() instanceof Task.DropSchemas schemas && schemas.cascade()) {
+            dropped = inSchemas(Set.copyOf(schemas.schemas()));
+        } else {
+            return drop;
         }
         return new StatementRouter.Later(
-                CompletableFuture.allOf(reads.toArray(new CompletableFuture<?>[0]))
-                        .thenApplyAsync(
-                                done ->
-                                        warned(
-                                                drop,
-                                                reads.stream()
-                                                        .flatMap(read -> read.join().stream())
-                                                        .toList()),
-                                counters));
+                dropped.thenApplyAsync(infos -> warned(drop, infos), counters));
     }
 
-    private CompletableFuture<List<SequenceInfo>> named(GroupReplica replica, List<Target> all) {
-        List<SlotRun> slots = view.slots();
-        List<Target> here =
-                all.stream()
-                        .distinct()
-                        .filter(
-                                name ->
-                                        Slots.owner(slots, Slots.of(name.schema(), name.name()))
-                                                == replica.group())
-                        .toList();
-        return here.isEmpty()
-                ? CompletableFuture.completedFuture(List.of())
-                : read(
-                        replica,
-                        state ->
-                                here.stream()
-                                        .map(name -> state.sequenceInfo(name.schema(), name.name()))
-                                        .filter(Objects::nonNull)
-                                        .toList());
+    private CompletableFuture<List<SequenceInfo>> named(List<Target> targets) {
+        Set<SequenceName> names =
+                targets.stream()
+                        .map(target -> new SequenceName(target.schema(), target.name()))
+                        .collect(Collectors.toSet());
+        return read(
+                        names,
+                        () -> reads.named(names, NameLookup.INFO),
+                        () -> local.named(names, NameLookup.INFO))
+                .thenApply(found -> List.copyOf(found.values()));
     }
 
-    private CompletableFuture<List<SequenceInfo>> inSchemas(
-            GroupReplica replica, Set<String> schemas) {
-        return read(replica, GroupState::sequenceList)
-                .thenApplyAsync(
-                        list -> {
-                            List<SequenceInfo> holders = new ArrayList<>();
-                            list.forEach(
-                                    0,
-                                    info -> {
-                                        if (schemas.contains(info.schema())
-                                                && !info.sequenceUsage()
-                                                        .equals(SequenceUsage.NONE)) {
-                                            holders.add(info);
-                                        }
-                                    });
-                            return holders;
-                        },
-                        counters);
+    private CompletableFuture<List<SequenceInfo>> inSchemas(Set<String> schemas) {
+        return read(
+                        null,
+                        () -> reads.all(GroupState::sequenceList),
+                        () -> List.copyOf(local.sequences().values()))
+                .thenApplyAsync(lists -> holders(lists, schemas), counters);
+    }
+
+    private static List<SequenceInfo> holders(List<SequenceList> lists, Set<String> schemas) {
+        List<SequenceInfo> holders = new ArrayList<>();
+        for (SequenceList list : lists) {
+            list.forEach(
+                    0,
+                    info -> {
+                        if (schemas.contains(info.schema())
+                                && !info.sequenceUsage().equals(SequenceUsage.NONE)) {
+                            holders.add(info);
+                        }
+                    });
+        }
+        return holders;
     }
 
     /** A group without a leader must not keep the task from being queued. */
-    private <T> CompletableFuture<T> read(GroupReplica replica, Function<GroupState, T> reader) {
-        return replica.leader().isEmpty()
-                ? CompletableFuture.supplyAsync(() -> replica.lastKnown(reader), counters)
-                : replica.read(reader)
-                        .exceptionallyAsync(silent -> replica.lastKnown(reader), counters);
+    private <T> CompletableFuture<T> read(
+            @Nullable Set<SequenceName> names,
+            Supplier<CompletableFuture<T>> newest,
+            Supplier<T> lastKnown) {
+        return reads.leaderless(names).isEmpty()
+                ? newest.get().exceptionallyAsync(silent -> lastKnown.get(), counters)
+                : CompletableFuture.supplyAsync(lastKnown, counters);
     }
 
     private static StatementRouter.Outcome warned(

@@ -1,9 +1,10 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
@@ -11,6 +12,7 @@ import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.execution.expressions.ArgumentEvaluator;
 import io.nextval.server.execution.expressions.ExpressionTyper;
 import io.nextval.server.query.run.Actor;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Errors;
@@ -52,9 +54,11 @@ final class ForwardSetvalStatement {
     private static final String VALUE = "the value of setval";
 
     private final ClusterView view;
+    private final GroupReads reads;
 
     ForwardSetvalStatement(ClusterView view) {
         this.view = view;
+        this.reads = new GroupReads(view);
     }
 
     static Program plan(ForwardSetval set, String sessionSchema, Schemas schemas)
@@ -99,17 +103,14 @@ final class ForwardSetvalStatement {
         }
         String schema =
                 context.schemas().of(set.sequence(), request.schema(), Schemas.Use.FUNCTION).name();
-        String name = set.sequence().name();
-        int group = Slots.owner(view.slots(), Slots.of(schema, name));
-        GroupReplica replica = view.replica(group);
-        if (replica == null) {
-            return new StatementRouter.Answered(
-                    new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
+        if (view.slots().isEmpty()) {
+            return new StatementRouter.Answered(new Redirect(RedirectReason.NOT_READY, 0, ""));
         }
+        // The read follows a moved slot. The command does not: a retry needs its recorded answer.
         Call call = new Call(set, value, ticket, request.group(), context.actor());
+        SequenceName name = new SequenceName(schema, set.sequence().name());
         return new StatementRouter.Later(
-                replica.read(state -> Optional.ofNullable(state.sequenceInfo(schema, name)))
-                        .thenApply(call::outcome));
+                reads.named(name, NameLookup.INFO).thenApply(call::outcome));
     }
 
     private static SqlException refused(String what) {

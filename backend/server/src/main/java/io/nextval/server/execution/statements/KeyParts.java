@@ -1,10 +1,9 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Frame;
@@ -17,7 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Runs {@code SHOW KEYS PART n}, which a dump asks for n from 0 on until there is none. */
+/**
+ * Runs {@code SHOW KEYS PART n}, which a dump asks for n from 0 on until there is none. A part has
+ * those keys of a sequence whose hashes begin with one byte. Which byte that is changes when the
+ * sequence goes to another group, so the reader must check {@code nextval.dump_transfers}.
+ */
 final class KeyParts {
     static final List<ResultColumn> COLUMNS =
             List.of(
@@ -25,10 +28,10 @@ final class KeyParts {
                     new ResultColumn("name", "text"),
                     new ResultColumn("keys", "text"));
 
-    private final ClusterView view;
+    private final GroupReads reads;
 
     KeyParts(ClusterView view) {
-        this.view = view;
+        this.reads = new GroupReads(view);
     }
 
     CompletableFuture<Frame> read(long part, Actor actor) {
@@ -43,22 +46,8 @@ final class KeyParts {
                             SqlState.INVALID_PARAMETER_VALUE,
                             "the part must be between 0 and " + (DumpedKeys.PARTS - 1)));
         }
-        CompletableFuture<List<DumpedKeys>> all = CompletableFuture.completedFuture(List.of());
-        for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                all =
-                        all.thenCombine(
-                                replica.read(state -> state.dumpedKeys((int) part)),
-                                KeyParts::joined);
-            }
-        }
-        return all.thenApply(KeyParts::rows);
-    }
-
-    private static List<DumpedKeys> joined(List<DumpedKeys> some, List<DumpedKeys> more) {
-        List<DumpedKeys> all = new ArrayList<>(some);
-        all.addAll(more);
-        return all;
+        return reads.all(state -> state.dumpedKeys((int) part))
+                .thenApply(groups -> rows(groups.stream().flatMap(List::stream).toList()));
     }
 
     private static Frame rows(List<DumpedKeys> keys) {

@@ -1,16 +1,16 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.command.Privileges;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.NearestNames;
 import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
-import io.nextval.server.state.GroupState;
-import io.nextval.server.state.Slots;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
@@ -26,7 +26,6 @@ import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
-import io.nextval.wire.SlotRun;
 import io.nextval.wire.program.ColumnSource;
 
 import org.jspecify.annotations.Nullable;
@@ -36,9 +35,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Answers a select of sequences that is sent as a text. Drivers run such a select themselves, and
@@ -51,10 +52,12 @@ final class ReferenceCheck {
     private static final Result ALL_EXIST = new Result(List.of(), List.of(), 0, List.of());
 
     private final ClusterView view;
+    private final GroupReads reads;
     private final NearestNames names;
 
     ReferenceCheck(ClusterView view, NearestNames names) {
         this.view = view;
+        this.reads = new GroupReads(view);
         this.names = names;
     }
 
@@ -71,7 +74,7 @@ final class ReferenceCheck {
      * @param undefined what is wrong with it even then; null for nothing
      */
     private record Asked(
-            @Nullable SequenceRef sequence,
+            @Nullable SequenceName sequence,
             QualifiedName name,
             int privileges,
             @Nullable Frame undefined) {}
@@ -87,7 +90,7 @@ final class ReferenceCheck {
             throws SqlException {
         Map<Integer, String> parameters = texts(request.parameters());
         List<Asked> asked = new ArrayList<>();
-        Set<SequenceRef> changed = new HashSet<>();
+        Set<SequenceName> changed = new HashSet<>();
         boolean drawn = false;
         for (Expression expression : select.nodes()) {
             SequenceReference reference = expression.sequence();
@@ -100,8 +103,7 @@ final class ReferenceCheck {
             QualifiedName name = SelectPlanner.name(reference, parameters);
             String schema =
                     context.schemas().of(name, request.schema(), Schemas.Use.FUNCTION).name();
-            SequenceRef sequence =
-                    new SequenceRef(schema, name.name(), Slots.of(schema, name.name()));
+            SequenceName sequence = new SequenceName(schema, name.name());
             drawn |= expression instanceof Expression.NextValue;
             Frame undefined = null;
             if (!(expression instanceof Expression.CurrentValue)) {
@@ -134,7 +136,12 @@ final class ReferenceCheck {
             if (source instanceof ColumnSource.CurrentOf current) {
                 SequenceRef sequence = program.sequences().get(current.sequence());
                 QualifiedName name = new QualifiedName(null, sequence.name());
-                asked.add(new Asked(sequence, name, READING, null));
+                asked.add(
+                        new Asked(
+                                new SequenceName(sequence.schema(), sequence.name()),
+                                name,
+                                READING,
+                                null));
             }
         }
         return with(
@@ -161,59 +168,24 @@ final class ReferenceCheck {
         return texts;
     }
 
-    /** Goes on with those of the sequences that there are, unless a group is not known yet. */
+    /** Goes on with those of the sequences that there are, unless the slot map is not known yet. */
     private CompletableFuture<Frame> with(
             List<Asked> asked,
-            Function<Map<SequenceRef, SequenceInfo>, CompletableFuture<Frame>> next) {
-        Map<GroupReplica, List<SequenceRef>> owners = new HashMap<>();
-        List<SlotRun> slots = view.slots();
-        for (Asked one : asked) {
-            SequenceRef sequence = one.sequence();
-            if (sequence != null) {
-                int group = Slots.owner(slots, sequence.slot());
-                GroupReplica replica = view.replica(group);
-                if (replica == null) {
-                    return CompletableFuture.completedFuture(
-                            new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
-                }
-                owners.computeIfAbsent(replica, m -> new ArrayList<>()).add(sequence);
-            }
-        }
-        CompletableFuture<Map<SequenceRef, SequenceInfo>> found =
-                CompletableFuture.completedFuture(Map.of());
-        for (Map.Entry<GroupReplica, List<SequenceRef>> owner : owners.entrySet()) {
-            List<SequenceRef> owned = owner.getValue();
-            found =
-                    found.thenCombine(
-                            owner.getKey().read(state -> found(state, owned)),
-                            ReferenceCheck::union);
-        }
-        return found.thenCompose(next);
-    }
-
-    private static Map<SequenceRef, SequenceInfo> found(
-            GroupState state, List<SequenceRef> sequences) {
-        Map<SequenceRef, SequenceInfo> found = new HashMap<>();
-        for (SequenceRef sequence : sequences) {
-            SequenceInfo info = state.sequenceInfo(sequence.schema(), sequence.name());
-            if (info != null) {
-                found.put(sequence, info);
-            }
-        }
-        return found;
-    }
-
-    private static Map<SequenceRef, SequenceInfo> union(
-            Map<SequenceRef, SequenceInfo> one, Map<SequenceRef, SequenceInfo> other) {
-        Map<SequenceRef, SequenceInfo> union = new HashMap<>(one);
-        union.putAll(other);
-        return union;
+            Function<Map<SequenceName, SequenceInfo>, CompletableFuture<Frame>> next) {
+        Set<SequenceName> sequences =
+                asked.stream()
+                        .map(Asked::sequence)
+                        .filter(Objects::nonNull)
+                        .collect(Collectors.toSet());
+        return view.slots().isEmpty() && !sequences.isEmpty()
+                ? CompletableFuture.completedFuture(new Redirect(RedirectReason.NOT_READY, 0, ""))
+                : reads.named(sequences, NameLookup.INFO).thenCompose(next);
     }
 
     private CompletableFuture<Frame> answer(
-            List<Asked> asked, Map<SequenceRef, SequenceInfo> found, Actor actor) {
+            List<Asked> asked, Map<SequenceName, SequenceInfo> found, Actor actor) {
         for (Asked one : asked) {
-            SequenceRef sequence = one.sequence();
+            SequenceName sequence = one.sequence();
             if (sequence != null && !found.containsKey(sequence)) {
                 Failure failure =
                         FailureFrames.of(
@@ -229,7 +201,10 @@ final class ReferenceCheck {
     }
 
     private static Frame firstDenied(
-            List<Asked> asked, Map<SequenceRef, SequenceInfo> found, Actor actor, Frame otherwise) {
+            List<Asked> asked,
+            Map<SequenceName, SequenceInfo> found,
+            Actor actor,
+            Frame otherwise) {
         for (Asked one : asked) {
             SequenceInfo info = one.sequence() == null ? null : found.get(one.sequence());
             if (info != null && !actor.may(one.privileges(), info)) {

@@ -1,6 +1,7 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.Grant;
@@ -29,28 +30,29 @@ final class UserDependencies {
     private static final int LISTED_MAX = 20;
 
     private final ClusterView view;
+    private final GroupReads reads;
 
     UserDependencies(ClusterView view) {
         this.view = view;
+        this.reads = new GroupReads(view);
     }
 
     /** The error for these users, in PostgreSQL's wording; null if they can be dropped. */
     CompletableFuture<@Nullable Failure> of(List<UserInfo> users) {
-        List<CompletableFuture<Map<String, List<String>>>> reads = new ArrayList<>();
-        for (GroupReplica replica : view.replicas()) {
-            reads.add(replica.read(state -> of(state, replica.group(), users)));
-        }
-        return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done -> {
+        GroupReplica catalog = view.replicas().get(GroupState.CATALOG_GROUP);
+        return reads.all(state -> of(state, users))
+                .thenCombine(
+                        catalog.read(state -> of(state, users)),
+                        (groups, schemas) -> {
                             for (UserInfo user : users) {
-                                List<String> found = new ArrayList<>();
-                                reads.forEach(
-                                        read ->
+                                List<String> found =
+                                        new ArrayList<>(
+                                                schemas.getOrDefault(user.name(), List.of()));
+                                groups.forEach(
+                                        group ->
                                                 found.addAll(
-                                                        read.join()
-                                                                .getOrDefault(
-                                                                        user.name(), List.of())));
+                                                        group.getOrDefault(
+                                                                user.name(), List.of())));
                                 if (!found.isEmpty()) {
                                     return failure(user.name(), found);
                                 }
@@ -59,12 +61,11 @@ final class UserDependencies {
                         });
     }
 
-    private static Map<String, List<String>> of(
-            GroupState state, int group, Collection<UserInfo> users) {
+    private static Map<String, List<String>> of(GroupState state, Collection<UserInfo> users) {
         Map<String, List<String>> found = new TreeMap<>();
         for (UserInfo user : users) {
             List<String> lines = new ArrayList<>();
-            if (group == GroupState.CATALOG_GROUP) {
+            if (state.group() == GroupState.CATALOG_GROUP) {
                 for (SchemaInfo schema : state.schemas()) {
                     String what = "schema " + schema.name();
                     add(lines, user, schema.owner(), schema.grants(), what);

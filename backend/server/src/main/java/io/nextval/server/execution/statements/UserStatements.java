@@ -1,6 +1,8 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.NameLookup;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.AlterUserCommand;
 import io.nextval.server.command.Command;
@@ -8,7 +10,6 @@ import io.nextval.server.command.CreateUserCommand;
 import io.nextval.server.command.DropUserCommand;
 import io.nextval.server.command.SetMonitorCommand;
 import io.nextval.server.command.SetSequenceOwnerCommand;
-import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.context.PlanningContext;
 import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.context.Users;
@@ -16,6 +17,7 @@ import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.errors.PermissionErrors;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.security.auth.Scram;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.sql.QualifiedName;
@@ -41,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * What becomes of a statement about users, privileges and owners. On the parsing threads, since
@@ -50,11 +51,11 @@ import java.util.concurrent.CompletableFuture;
 final class UserStatements {
     private static final String NO_OWNER = "\" does not exist: the sequence keeps its owner";
 
-    private final ClusterView view;
+    private final GroupReads reads;
     private final UserDependencies userDependencies;
 
     UserStatements(ClusterView view) {
-        this.view = view;
+        this.reads = new GroupReads(view);
         this.userDependencies = new UserDependencies(view);
     }
 
@@ -237,25 +238,22 @@ final class UserStatements {
                 planned.proposed(
                         new SetSequenceOwnerCommand(ticket, schema, name.name(), owner.id()),
                         AnswerMessages.of(name, sessionSchema));
-        GroupReplica replica = view.replica(planned.group());
         boolean toAnother = !context.actor().owns(owner.id());
-        if (replica == null || (!toAnother && !alter.ifExists())) {
+        if (!toAnother && !alter.ifExists()) {
             return outcome;
         }
-        CompletableFuture<StatementRouter.Outcome> checked =
-                replica.read(state -> new Found(state.sequenceInfo(schema, name.name())))
+        // The read follows a moved slot. The command does not: a retry needs its recorded answer.
+        return new StatementRouter.Later(
+                reads.named(new SequenceName(schema, name.name()), NameLookup.INFO)
                         .thenApply(
                                 found ->
                                         checked(
-                                                found.sequence(),
+                                                found.orElse(null),
                                                 alter,
                                                 owner,
                                                 context.actor(),
-                                                outcome));
-        return new StatementRouter.Later(checked);
+                                                outcome)));
     }
-
-    private record Found(@Nullable SequenceInfo sequence) {}
 
     /** Only a superuser gives a sequence to somebody else. */
     private static StatementRouter.Outcome checked(

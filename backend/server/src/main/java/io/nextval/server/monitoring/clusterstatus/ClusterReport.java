@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.clusterstatus;
 
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.state.view.KnownNode;
 
@@ -15,17 +16,19 @@ import java.util.List;
  * @param groups the catalog first
  * @param seconds what all nodes did together, from the last full second back
  * @param problems what is not well; empty if all is
+ * @param moves the slot map and its changes
  */
 public record ClusterReport(
         String by,
         List<NodeReport> nodes,
         List<GroupReport> groups,
         List<ActivitySecond> seconds,
-        List<Problem> problems) {
+        List<Problem> problems,
+        MoveProgress moves) {
 
     /** Before anybody looked. */
     public static final ClusterReport EMPTY =
-            new ClusterReport("", List.of(), List.of(), List.of(), List.of());
+            new ClusterReport("", List.of(), List.of(), List.of(), List.of(), MoveProgress.NONE);
 
     public ClusterReport {
         nodes = List.copyOf(nodes);
@@ -43,7 +46,11 @@ public record ClusterReport(
     public FaultTolerance tolerance() {
         List<String> live = nodes.stream().filter(NodeReport::up).map(NodeReport::id).toList();
         return FaultTolerance.of(
-                groups.stream().map(GroupReport::members).toList(), live::contains);
+                groups.stream()
+                        .filter(group -> !group.isIdleAmong(groups))
+                        .map(GroupReport::members)
+                        .toList(),
+                live::contains);
     }
 
     /**
@@ -92,6 +99,14 @@ public record ClusterReport(
             members = List.copyOf(members);
             learners = List.copyOf(learners);
             followers = List.copyOf(followers);
+        }
+
+        /**
+         * Whether the slots are assigned, and all to other groups. Such a group is new or spare,
+         * and no sequence depends on it.
+         */
+        public boolean isIdleAmong(List<GroupReport> all) {
+            return group != 0 && slots == 0 && all.stream().anyMatch(other -> other.slots > 0);
         }
 
         /** As people call it. */

@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.clusterstatus;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
@@ -13,7 +14,6 @@ import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.monitoring.instruments.Meters;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.view.KnownNode;
-import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -141,16 +141,18 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 add(seconds, of.nodeStatus().seconds());
             }
         }
+        MoveProgress moves = MoveProgress.of(view.replicas().get(0).state());
         List<GroupReport> groups = new ArrayList<>();
         for (GroupReplica replica : view.replicas()) {
-            groups.add(group(replica, heard));
+            groups.add(group(replica, heard, moves.slotsOf(replica.group())));
         }
         return new ClusterReport(
                 view.nodeId(),
                 nodes,
                 groups,
                 seconds,
-                withMemory(HealthChecks.of(nodes, groups, Instant.now())));
+                withMemory(HealthChecks.of(nodes, groups, Instant.now())),
+                moves);
     }
 
     private List<Problem> withMemory(List<Problem> others) {
@@ -211,7 +213,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
         return new NodeReport(node, heard.up(), !votes, behind, heard.nodeStatus());
     }
 
-    private GroupReport group(GroupReplica replica, Map<String, Response> heard) {
+    private GroupReport group(GroupReplica replica, Map<String, Response> heard, int slots) {
         int group = replica.group();
         String leader = "";
         Membership leading = null;
@@ -228,10 +230,7 @@ public final class ClusterStatusCollector implements AutoCloseable {
         if (leading == null && presumedLeader != null && presumedLeader.nodeStatus() == null) {
             leader = replica.leader(); // the leader is too busy or too old a version to report
         }
-        int slots = 0;
-        for (SlotRun run : view.slots()) {
-            slots += run.group() == group ? run.lastSlot() - run.firstSlot() + 1 : 0;
-        }
+
         return new GroupReport(
                 group,
                 leader,

@@ -42,7 +42,9 @@ final class HealthChecks {
     static List<Problem> of(List<NodeReport> nodes, List<GroupReport> groups, Instant now) {
         HealthChecks healthChecks = new HealthChecks(now);
         nodes.forEach(healthChecks::node);
-        groups.forEach(group -> healthChecks.group(group, nodes));
+        groups.stream()
+                .filter(group -> !group.isIdleAmong(groups))
+                .forEach(group -> healthChecks.group(group, nodes));
         return healthChecks.problems;
     }
 

@@ -35,7 +35,7 @@ public record Problem(
         NO_LEADER,
         /** A node does not hear of a group's leader, which others do. */
         LEADER_UNHEARD,
-        /** A group is new, and hands out no numbers yet. */
+        /** The cluster is new, and has not assigned its slots yet. */
         NO_SLOTS,
         /** A node does not keep up with a group. */
         NODE_BEHIND,

@@ -37,6 +37,11 @@ enum Metric {
     GROUP_LEADER(Type.GAUGE, "group", "1 if this node is the group's leader, otherwise 0."),
     GROUP_HAS_LEADER(
             Type.GAUGE, "group", "1 if this node knows of a recently active leader, otherwise 0."),
+    GROUP_SLOTS(
+            Type.GAUGE,
+            "group",
+            "Slots that the slot map gives to a sequencer group; 0 for a new or spare group."),
+    SLOTS_TO_MOVE(Type.GAUGE, "", "Slots that must still move to another group."),
     GROUP_TERM(Type.GAUGE, "group", "The Raft term, which increases with each election."),
     GROUP_APPLIED_ENTRIES(Type.GAUGE, "group", "Log entries applied to the state machine."),
     LEADER_CHANGES_TOTAL(Type.COUNTER, "group", "Times that this node saw the group get a leader."),
@@ -70,7 +75,8 @@ enum Metric {
             Type.GAUGE,
             "kind",
             "Heap accounted to the replicated state. The kinds `sequences`,"
-                    + " `keys`, `accounts`, `comments`, `grants`, `catalog` and `blocks`"
+                    + " `keys`, `accounts`, `counters`, `comments`, `grants`, `catalog`, `blocks`"
+                    + " and `transfers` (room reserved for arriving slots)"
                     + " count toward the budget; `clients`, `answers`, `tasks`, `dropped`"
                     + " and `databases` do not."),
     MEMORY_USED_RATIO(

@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.metrics;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.monitoring.instruments.CallKind;
@@ -11,6 +12,7 @@ import io.nextval.server.monitoring.instruments.GroupMeters;
 import io.nextval.server.monitoring.instruments.Meters;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.NotableSequences;
 import io.nextval.server.state.view.SequenceInfo;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,9 +62,21 @@ record MetricsCollector(
             raft(families, group, replica);
             groupState(families, group, replica);
         }
+        slots(families);
         sequences(families, actor);
         memory(families, actor);
         return families;
+    }
+
+    private void slots(MetricFamilies families) {
+        MoveProgress moves = MoveProgress.of(view.replicas().get(GroupState.CATALOG_GROUP).state());
+        families.gauge(Metric.SLOTS_TO_MOVE, moves.slotsLeft());
+        for (GroupReplica replica : view.replicas()) {
+            int group = replica.group();
+            if (group != GroupState.CATALOG_GROUP && !moves.slots().isEmpty()) {
+                families.gauge(Metric.GROUP_SLOTS, moves.slotsOf(group), Integer.toString(group));
+            }
+        }
     }
 
     private void calls(MetricFamilies families) {
@@ -157,9 +172,10 @@ record MetricsCollector(
                                         Metric.MEMORY_USED_RATIO,
                                         ratio.doubleValue(),
                                         limit.label()));
+        Set<SequenceName> reported = new HashSet<>();
         for (SequenceMemory found : memory.largest()) {
             SequenceInfo info = found.sequence();
-            if (actor.mayMonitor(info)) {
+            if (actor.mayMonitor(info) && reported.add(info.fullName())) {
                 families.gauge(
                         Metric.SEQUENCE_MEMORY_BYTES, found.bytes(), info.schema(), info.name());
             }
@@ -172,8 +188,10 @@ record MetricsCollector(
                         view.replicas().stream().map(GroupReplica::notableSequences).toList());
         Collection<SequenceInfo> all = new LinkedHashSet<>(found.busiest());
         all.addAll(found.fullest());
+        // After a move, the cached scans of two groups can have the same sequence.
+        Set<SequenceName> reported = new HashSet<>();
         for (SequenceInfo info : all) {
-            if (actor.mayMonitor(info)) {
+            if (actor.mayMonitor(info) && reported.add(info.fullName())) {
                 String[] labels = {info.schema(), info.name()};
                 families.gauge(
                         Metric.SEQUENCE_NUMBERS_PER_SECOND,

@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.page;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
@@ -46,6 +47,10 @@ final class ClusterData {
                     json.writeStringField("version", ServerVersion.current());
                     json.writeStringField("user", user);
                     json.writeStringField("tolerance", report.tolerance().text());
+                    json.writeStringField(
+                            "moves",
+                            MoveProgress.text(
+                                    report.moves().slotsLeft(), report.moves().abortReason()));
                     objects(
                             json,
                             "problems",
@@ -53,7 +58,11 @@ final class ClusterData {
                             (out, p) -> problem(out, p, actor));
                     objects(json, "nearEnds", nearEnds, ClusterData::nearEnd);
                     objects(json, "nodes", report.nodes(), ClusterData::node);
-                    objects(json, "groups", report.groups(), ClusterData::group);
+                    objects(
+                            json,
+                            "groups",
+                            report.groups(),
+                            (out, group) -> group(out, group, report));
                     rates(json, report.now());
                     seconds(json, report.seconds());
                     objects(json, "events", events, ClusterData::event);
@@ -118,9 +127,12 @@ final class ClusterData {
         json.writeNumberField("diskFree", status == null ? -1 : status.diskFree());
     }
 
-    private static void group(JsonGenerator json, GroupReport group) throws IOException {
+    private static void group(JsonGenerator json, GroupReport group, ClusterReport report)
+            throws IOException {
         json.writeNumberField("group", group.group());
         json.writeStringField("leader", group.leader());
+        json.writeNumberField("slots", group.slots());
+        json.writeBooleanField("idle", group.isIdleAmong(report.groups()));
         strings(json, "members", group.members());
         strings(json, "learners", group.learners());
         json.writeNumberField("rate", group.numbersPerSecond());

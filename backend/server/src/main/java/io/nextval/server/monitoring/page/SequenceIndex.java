@@ -1,8 +1,8 @@
 package io.nextval.server.monitoring.page;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.reads.LastKnownReads;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.GroupState;
 import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -99,9 +100,11 @@ final class SequenceIndex {
     private Sequences read() {
         long started = System.nanoTime();
         List<Row> rows = new ArrayList<>();
+        Map<Integer, SequenceList> lists = new LastKnownReads(view).sequences();
         for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                read(replica, rows);
+            SequenceList sequences = lists.get(replica.group());
+            if (sequences != null) {
+                read(replica, sequences, rows);
             }
         }
         Sequences found = new Sequences(rows, ExhaustionList.of(rows));
@@ -113,8 +116,7 @@ final class SequenceIndex {
         return found;
     }
 
-    private static void read(GroupReplica replica, List<Row> rows) {
-        SequenceList sequences = replica.lastKnown(GroupState::sequenceList);
+    private static void read(GroupReplica replica, SequenceList sequences, List<Row> rows) {
         FurthestCounters counters = new FurthestCounters(sequences);
         sequences.forEach(
                 replica.logTimeMillis(),

@@ -1,5 +1,6 @@
 package io.nextval.server.query.run;
 
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.UserInfo;
 
@@ -11,8 +12,13 @@ import java.util.List;
  * @param schemas the users' schemas, by name
  * @param users the users, by name
  */
-public record CatalogState(List<SchemaInfo> schemas, List<UserInfo> users) {
+public record CatalogState(List<SchemaInfo> schemas, List<UserInfo> users, MoveProgress moves) {
     public static final CatalogState EMPTY = new CatalogState(List.of(), List.of());
+
+    /** That of a cluster without a slot map. */
+    public CatalogState(List<SchemaInfo> schemas, List<UserInfo> users) {
+        this(schemas, users, MoveProgress.NONE);
+    }
 
     /**
      * The name of a user; as PostgreSQL shows it if there is none of this id. What was made without

@@ -1,6 +1,9 @@
 package io.nextval.server.query.run;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.MoveProgress;
+import io.nextval.server.cluster.reads.GroupReads;
+import io.nextval.server.cluster.reads.LastKnownReads;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.Setting;
@@ -10,12 +13,10 @@ import io.nextval.server.monitoring.clusterstatus.ClusterStatusCollector;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.Slots;
 import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.SequenceInfo;
-import io.nextval.server.state.view.SequenceList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;
 import io.nextval.wire.SlotRun;
@@ -50,6 +51,8 @@ public final class ClusterSource implements QuerySource {
     private static final long PATIENCE_MILLIS = 700;
 
     private final ClusterView view;
+    private final GroupReads reads;
+    private final LastKnownReads local;
     private final ClusterStatusCollector clusterStatus;
 
     /** Null if only the newest will do. */
@@ -65,6 +68,8 @@ public final class ClusterSource implements QuerySource {
     private ClusterSource(
             ClusterView view, ClusterStatusCollector clusterStatus, @Nullable LastKnown lastKnown) {
         this.view = view;
+        this.reads = new GroupReads(view);
+        this.local = new LastKnownReads(view);
         this.clusterStatus = clusterStatus;
         this.lastKnown = lastKnown;
     }
@@ -74,8 +79,11 @@ public final class ClusterSource implements QuerySource {
         return new ClusterSource(view, clusterStatus, new LastKnown(told, threads));
     }
 
-    private <T> CompletableFuture<T> read(GroupReplica replica, Function<GroupState, T> reader) {
-        CompletableFuture<T> newest = replica.read(reader);
+    /**
+     * The linearizable read, or this node's state if that is allowed and the read lacks a leader.
+     */
+    private <T> CompletableFuture<T> orLocal(
+            CompletableFuture<T> newest, Supplier<List<Integer>> leaderless, Supplier<T> fallback) {
         LastKnown old = lastKnown;
         return old == null
                 ? newest
@@ -83,56 +91,42 @@ public final class ClusterSource implements QuerySource {
                         .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
                         .exceptionallyComposeAsync(
                                 late -> {
-                                    if (!replica.leader().isEmpty()) {
+                                    List<Integer> stale = leaderless.get();
+                                    if (stale.isEmpty()) {
                                         return newest;
                                     }
-                                    old.told().accept(replica.group());
-                                    return CompletableFuture.completedFuture(
-                                            replica.lastKnown(reader));
+                                    stale.forEach(old.told()::accept);
+                                    return CompletableFuture.completedFuture(fallback.get());
                                 },
                                 old.threads());
     }
 
+    private CompletableFuture<List<GroupSequences>> lists() {
+        return orLocal(
+                reads.all(state -> new GroupSequences(state.group(), state.sequenceList())),
+                () -> reads.leaderless(null),
+                () ->
+                        local.sequences().entrySet().stream()
+                                .map(list -> new GroupSequences(list.getKey(), list.getValue()))
+                                .toList());
+    }
+
     @Override
     public CompletableFuture<Supplier<List<SequenceRow>>> chosen(SequenceChoice choice) {
-        List<CompletableFuture<GroupSequences>> reads = new ArrayList<>();
-        for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                reads.add(
-                        read(replica, GroupState::sequenceList)
-                                .thenApply(all -> new GroupSequences(replica.group(), all)));
-            }
-        }
-        return CompletableFuture.allOf(reads.toArray(new CompletableFuture<?>[0]))
-                .thenApply(
-                        done ->
-                                () ->
-                                        GroupSequences.rows(
-                                                reads.stream()
-                                                        .map(CompletableFuture::join)
-                                                        .toList(),
-                                                choice));
+        return lists().thenApply(lists -> () -> GroupSequences.rows(lists, choice));
     }
 
     @Override
     public CompletableFuture<Supplier<List<CounterList>>> counters(Predicate<SequenceName> test) {
-        List<CompletableFuture<SequenceList>> reads = new ArrayList<>();
-        for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                reads.add(read(replica, GroupState::sequenceList));
-            }
-        }
-        return CompletableFuture.allOf(reads.toArray(new CompletableFuture<?>[0]))
-                .thenApply(
-                        done ->
-                                () ->
-                                        reads.stream()
-                                                .flatMap(
-                                                        r ->
-                                                                SingleCounter.andOthers(
-                                                                        r.join(), test))
-                                                .sorted(COUNTERS_BY_NAME)
-                                                .toList());
+        return lists().thenApply(lists -> () -> counters(lists, test));
+    }
+
+    private static List<CounterList> counters(
+            List<GroupSequences> lists, Predicate<SequenceName> test) {
+        return lists.stream()
+                .flatMap(list -> SingleCounter.andOthers(list.all(), test))
+                .sorted(COUNTERS_BY_NAME)
+                .toList();
     }
 
     @Override
@@ -140,64 +134,40 @@ public final class ClusterSource implements QuerySource {
         if (names == null) {
             return chosen(SequenceChoice.ALL).thenApply(Supplier::get);
         }
-        List<CompletableFuture<List<SequenceRow>>> reads = new ArrayList<>();
-        for (GroupReplica replica : view.replicas()) {
-            if (replica.group() != GroupState.CATALOG_GROUP) {
-                Set<QualifiedName> here = ownedBy(replica.group(), names);
-                if (!here.isEmpty()) {
-                    reads.add(sequences(replica, here));
-                }
-            }
+        Set<SequenceName> wanted =
+                names.stream()
+                        .map(name -> new SequenceName(String.valueOf(name.schema()), name.name()))
+                        .collect(Collectors.toSet());
+        return orLocal(
+                        reads.named(wanted, ClusterSource::find),
+                        () -> reads.leaderless(wanted),
+                        () -> local.named(wanted, ClusterSource::find))
+                .thenApply(rows -> rows.values().stream().sorted(BY_NAME).toList());
+    }
+
+    private static @Nullable SequenceRow find(GroupState state, SequenceName name) {
+        SequenceInfo info = state.sequenceInfo(name.schema(), name.name());
+        if (info == null) {
+            return null;
         }
-        return CompletableFuture.allOf(reads.toArray(new CompletableFuture<?>[0]))
-                .thenApply(
-                        done -> {
-                            List<SequenceRow> rows = new ArrayList<>();
-                            for (CompletableFuture<List<SequenceRow>> read : reads) {
-                                rows.addAll(read.join());
-                            }
-                            rows.sort(BY_NAME);
-                            return rows;
-                        });
-    }
-
-    /** The names that live in a group, or may live there if the slots are not known yet. */
-    private Set<QualifiedName> ownedBy(int group, Set<QualifiedName> names) {
-        List<SlotRun> slots = slots();
-        return names.stream()
-                .filter(
-                        name -> {
-                            int owner = owner(slots, name);
-                            return owner == group || owner < 0;
-                        })
-                .collect(Collectors.toSet());
-    }
-
-    private static int owner(List<SlotRun> slots, QualifiedName name) {
-        return Slots.owner(slots, Slots.of(String.valueOf(name.schema()), name.name()));
-    }
-
-    private CompletableFuture<List<SequenceRow>> sequences(
-            GroupReplica replica, Set<QualifiedName> names) {
-        return read(replica, state -> rows(state, names));
-    }
-
-    private static List<SequenceRow> rows(GroupState state, Set<QualifiedName> names) {
-        List<SequenceRow> rows = new ArrayList<>();
-        for (QualifiedName name : names) {
-            SequenceInfo info = state.sequenceInfo(String.valueOf(name.schema()), name.name());
-            if (info != null) {
-                FurthestCounters counters =
-                        info.counters() == null ? null : new FurthestCounters(state.sequenceList());
-                rows.add(new SequenceRow(info, state.group(), counters));
-            }
-        }
-        return rows;
+        FurthestCounters counters =
+                info.counters() == null ? null : new FurthestCounters(state.sequenceList());
+        return new SequenceRow(info, state.group(), counters);
     }
 
     @Override
     public CompletableFuture<CatalogState> catalogState() {
-        return read(catalog(), state -> new CatalogState(state.schemas(), state.users()));
+        Function<GroupState, CatalogState> reader =
+                state -> new CatalogState(state.schemas(), state.users(), MoveProgress.of(state));
+        return orLocal(
+                catalog().read(reader),
+                () -> catalog().leader().isEmpty() ? List.of(GroupState.CATALOG_GROUP) : List.of(),
+                () -> catalog().lastKnown(reader));
+    }
+
+    @Override
+    public MoveProgress moves() {
+        return MoveProgress.of(catalog().state());
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.nextval.server.query.run;
 
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.sql.QualifiedName;
 import io.nextval.wire.GroupInfo;
-import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +17,7 @@ import java.util.List;
  *
  * @param sequences the requested sequences, or all, sorted by schema and name
  * @param catalog schemas and users; empty unless the query needs them
+ * @param moves the slot map and its changes, as far as this node knows them
  * @param report the status of the nodes; empty unless the query needs it
  * @param events recent events, newest first; empty unless the query needs them
  * @param counters see {@link QuerySource#counters}; empty unless the query needs them
@@ -26,7 +27,7 @@ public record QueryData(
         CatalogState catalog,
         List<NodeRow> nodes,
         List<GroupInfo> groups,
-        List<SlotRun> slots,
+        MoveProgress moves,
         List<QuerySource.SettingRow> settings,
         ClusterReport report,
         List<Event> events,
@@ -39,7 +40,7 @@ public record QueryData(
                     CatalogState.EMPTY,
                     List.of(),
                     List.of(),
-                    List.of(),
+                    MoveProgress.NONE,
                     List.of(),
                     ClusterReport.EMPTY,
                     List.of(),
@@ -48,13 +49,13 @@ public record QueryData(
     /** Returns a copy with the cluster status and events. */
     public QueryData with(ClusterReport report, List<Event> events) {
         return new QueryData(
-                sequences, catalog, nodes, groups, slots, settings, report, events, counters);
+                sequences, catalog, nodes, groups, moves, settings, report, events, counters);
     }
 
     /** Returns a copy with the counters. */
     public QueryData with(List<CounterList> counters) {
         return new QueryData(
-                sequences, catalog, nodes, groups, slots, settings, report, events, counters);
+                sequences, catalog, nodes, groups, moves, settings, report, events, counters);
     }
 
     public @Nullable SequenceRow sequence(QualifiedName name) {

@@ -1,5 +1,6 @@
 package io.nextval.server.query.run;
 
+import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.state.SequenceName;
@@ -82,6 +83,11 @@ public interface QuerySource {
 
     /** Returns this node's view of the assignment of slots to groups. */
     List<SlotRun> slots();
+
+    /** Returns the same with the moves that change it. */
+    default MoveProgress moves() {
+        return MoveProgress.settled(slots());
+    }
 
     /** Returns the settings of this node that users may see. */
     List<SettingRow> settings();

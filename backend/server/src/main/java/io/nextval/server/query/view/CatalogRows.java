@@ -14,8 +14,6 @@ import io.nextval.server.query.run.SequenceRow;
 import io.nextval.server.query.run.SessionInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.wire.GroupInfo;
-import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +85,10 @@ public final class CatalogRows {
             case SEQUENCE_USAGE ->
                     data.sequences().stream().map(s -> UsageRows.of(s, mayRead(s, run))).iterator();
             case NODES -> data.nodes().stream().map(n -> node(n, data)).iterator();
-            case GROUPS -> data.groups().stream().map(g -> group(g, data)).iterator();
+            case GROUPS ->
+                    data.groups().stream().map(g -> MoveRows.group(g, data.moves())).iterator();
+            case MOVES -> MoveRows.moves(data.catalog().moves()).iterator();
+            case DUMP_TRANSFERS -> MoveRows.transfers(data.catalog().moves()).iterator();
             case SETTINGS -> data.settings().stream().map(s -> setting(s, session)).iterator();
             case EVENTS -> data.events().stream().map(StatusRows::event).iterator();
             case ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->
@@ -181,19 +182,6 @@ public final class CatalogRows {
                 row.behind() < 0 ? null : (Long) row.behind(),
                 known(row.known().zone()),
                 row.known().leaving());
-    }
-
-    private static @Nullable Object[] group(GroupInfo group, QueryData data) {
-        long slots = 0;
-        for (SlotRun run : data.slots()) {
-            slots += run.group() == group.group() ? run.lastSlot() - run.firstSlot() + 1 : 0;
-        }
-        return row(
-                (long) group.group(),
-                group.group() == 0 ? "catalog" : "sequencer",
-                known(group.leaderNodeId()),
-                String.join(", ", group.members()),
-                slots);
     }
 
     /** What a node keeps where, and who may do everything, is for superusers, as in PostgreSQL. */

@@ -126,7 +126,8 @@ public enum CatalogView {
     GROUPS(
             "nextval",
             Fill.HINTS,
-            "group_id int4, kind text, leader text, members text, slots int4"),
+            "group_id int4, kind text, leader text, members text, slots int4, planned_slots int4,"
+                    + " state text"),
     ACTIVITY(
             "nextval",
             Fill.FIGURES,
@@ -162,7 +163,13 @@ public enum CatalogView {
             Fill.NUMBERS,
             "sequence_schema text, sequence_name text, series text, period_start date,"
                     + " period_end date, last_value int8, is_called bool, accounts int8,"
-                    + " settled int8, forgotten_up_to int8");
+                    + " settled int8, forgotten_up_to int8"),
+    MOVES(
+            "nextval",
+            Fill.CATALOG,
+            "move int8, first_slot int4, last_slot int4, from_group int4, to_group int4,"
+                    + " state text, sequences int8, decided_at timestamptz, reason text"),
+    DUMP_TRANSFERS("nextval", Fill.CATALOG, "committed int8, finished int8");
 
     /** What must be read before a view can be filled. */
     public enum Fill {
@@ -172,7 +179,7 @@ public enum CatalogView {
         ALL,
         /** The counters and accounts of sequences, and the users. */
         NUMBERS,
-        /** The schemas and users. */
+        /** The schemas, users and slot moves. */
         CATALOG,
         /** How all nodes are, as far as they say so soon. */
         FIGURES,

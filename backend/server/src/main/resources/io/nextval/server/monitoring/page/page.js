@@ -148,17 +148,20 @@ function elsewhere() {
 }
 
 function showVerdict() {
-  const leaderless = cluster.groups.filter(group => !group.leader).length;
+  const needed = cluster.groups.filter(group => !group.idle);
+  const leaderless = needed.filter(group => !group.leader).length;
   const troubles = [...cluster.problems, ...cluster.nearEnds];
   const up = cluster.nodes.filter(node => node.up).length;
   const [state, sign, text] =
-      leaderless === cluster.groups.length ? ['bad', '✕', 'All sequences are unavailable']
+      leaderless === needed.length ? ['bad', '✕', 'All sequences are unavailable']
       : leaderless ? ['bad', '✕', 'Some sequences are unavailable']
       : troubles.length ? ['warn', '▲', 'The cluster is available but needs attention']
       : ['good', '✓', 'The cluster is healthy'];
   $('verdict').className = state;
   set($('headline'), `${sign} ${text}`);
   set($('tolerance'), capital(cluster.tolerance));
+  set($('moves'), cluster.moves && capital(cluster.moves));
+  $('moves').hidden = !cluster.moves;
   document.title = `${sign} Nextval`;
   const told = troubles.length ? troubles
       : [{text: `${up === 1 ? 'the node answers' : `all ${up} nodes answer`} and every group has a leader`, advice: ''}];
@@ -338,7 +341,7 @@ function part(node, group) {
   return !group.members.includes(node.id) && !group.learners.includes(node.id) ? ['none', '–']
       : !node.up ? ['down', '✕ no answer']
       : group.leader === node.id ? ['leads', '★ leader']
-      : !group.leader ? ['down', '✕ no leader']
+      : !group.leader ? group.idle ? ['learns', '◌ no leader'] : ['down', '✕ no leader']
       : group.learners.includes(node.id) ? ['learns', `◌ learner${behind}`]
       : [behind ? 'late' : 'follows', `${behind ? '▲' : '✓'} follower${behind}`];
 }
@@ -355,7 +358,8 @@ function showNodes() {
     const group = groups[head.indexOf(name) - 3];
     th.className = name === 'Clients' || name === 'Disk free' ? 'number' : '';
     set(th.children[0], name);
-    set(th.children[1], group && group.group ? `${rate(group.rate)}/s` : '');
+    set(th.children[1], !group?.group ? ''
+        : group.idle ? 'no slots' : `${many(group.slots, 'slot')} · ${rate(group.rate)}/s`);
   });
   fill($('nodes').tBodies[0], nodes, () => make('tr'), (row, node) => {
     const facts = [node.address, node.zone && `zone ${node.zone}`,

@@ -132,4 +132,12 @@ class HealthChecksTest {
     private static List<String> certificate(long seconds) {
         return problems(List.of(node("n1", true, nodeStatus("n1", GB * 100, GB * 100, seconds))));
     }
+
+    @Test
+    void ignoresAGroupThatTheSlotMapGivesNoSlots() {
+        GroupReport created = new GroupReport(2, "", 0, List.of(), List.of(), 0, 0, List.of());
+        GroupReport spare = new GroupReport(3, "n1", 1, List.of("n1"), List.of(), 0, 0, List.of());
+        assertThat(problems(List.of(healthy("n1")), group("n1", 4096, WELL), created, spare))
+                .isEmpty();
+    }
 }

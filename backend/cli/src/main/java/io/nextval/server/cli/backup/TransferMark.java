@@ -1,0 +1,102 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.state.Slots;
+import io.nextval.sql.SqlState;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * The slot moves and renames that a cluster had committed at one moment. A reader that needs
+ * several statements compares the marks from before and after them. Immutable.
+ */
+public final class TransferMark {
+    private static final String QUERY =
+            """
+            SELECT t.committed, t.finished, m.move, m.first_slot, m.last_slot, m.state
+            FROM nextval.dump_transfers t LEFT JOIN nextval.moves m
+            ON m.state <> 'aborted' AND m.sequences IS NOT NULL\
+            """;
+
+    /** The mark of a release that neither moves slots nor renames sequences. */
+    private static final TransferMark UNSUPPORTED = new TransferMark(0, 0, List.of());
+
+    private record Move(long id, int firstSlot, int lastSlot, boolean finished) {}
+
+    private final long committed;
+
+    /** One less than {@link #committed} while the groups carry out the latest transfer. */
+    private final long finished;
+
+    /** The committed moves that the cluster remembers. */
+    private final List<Move> moves;
+
+    private TransferMark(long committed, long finished, List<Move> moves) {
+        this.committed = committed;
+        this.finished = finished;
+        this.moves = moves;
+    }
+
+    /** Asks a cluster of any version. */
+    public static TransferMark read(Connection cluster) throws SQLException {
+        try (Statement statement = cluster.createStatement();
+                ResultSet rows = statement.executeQuery(QUERY)) {
+            long committed = 0;
+            long finished = 0;
+            List<Move> moves = new ArrayList<>();
+            while (rows.next()) {
+                committed = rows.getLong("committed");
+                finished = rows.getLong("finished");
+                String state = rows.getString("state");
+                if (state != null) {
+                    moves.add(
+                            new Move(
+                                    rows.getLong("move"),
+                                    rows.getInt("first_slot"),
+                                    rows.getInt("last_slot"),
+                                    state.equals("done")));
+                }
+            }
+            return new TransferMark(committed, finished, moves);
+        } catch (SQLException e) {
+            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
+                return UNSUPPORTED;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the cluster's version can move slots and rename sequences. */
+    public boolean supported() {
+        return this != UNSUPPORTED;
+    }
+
+    /**
+     * Whether a sequence may have been renamed since an earlier mark. Also true after more moves
+     * than the cluster remembers.
+     */
+    public boolean renamedSince(TransferMark before) {
+        return committed - before.finished > movesSince(before).size();
+    }
+
+    /** The slots in which a sequence may have changed its group since an earlier mark. */
+    BitSet movedSince(TransferMark before) {
+        BitSet slots = new BitSet();
+        if (renamedSince(before)) {
+            slots.set(0, Slots.COUNT);
+        }
+        movesSince(before).forEach(move -> slots.set(move.firstSlot(), move.lastSlot() + 1));
+        return slots;
+    }
+
+    private List<Move> movesSince(TransferMark before) {
+        long last =
+                before.moves.stream().filter(Move::finished).mapToLong(Move::id).max().orElse(0);
+        return moves.stream().filter(move -> move.id() > last).toList();
+    }
+}
