@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -27,8 +28,9 @@ public final class LeadershipTransfer {
     /** Transfers one group at a time, so that the other groups keep serving. */
     public static void transferAll(RaftNode raft, String id) {
         long deadline = System.nanoTime() + START_NANOS_MAX;
+        Comparator<String> zoneFirst = LeaderLayout.zoneFirst(raft.replicas().get(0).state());
         for (GroupReplica replica : raft.replicas()) {
-            for (String target : targets(replica, id)) {
+            for (String target : targets(replica, id).stream().sorted(zoneFirst).toList()) {
                 if (!replica.leading() || System.nanoTime() - deadline > 0) {
                     break;
                 }

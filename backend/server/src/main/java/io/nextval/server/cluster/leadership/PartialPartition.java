@@ -52,7 +52,10 @@ public final class PartialPartition {
                 || raft.replicas().stream().noneMatch(GroupReplica::leading)) {
             moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
         } else if (System.nanoTime() - moveNotBefore >= 0) {
-            List<String> connected = transferCandidates.connected();
+            List<String> connected =
+                    transferCandidates.connected().stream()
+                            .sorted(LeaderLayout.zoneFirst(raft.replicas().get(0).state()))
+                            .toList();
             if (!transferCandidates.hearsAllLeaders()) {
                 failedNanos
                         .values()

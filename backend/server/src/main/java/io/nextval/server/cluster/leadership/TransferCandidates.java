@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 
 /**
  * Asks the other nodes which groups they can lead now, and answers the same request for this node.
- * {@link #canLead} and {@link #connected} block briefly; the other methods are thread-safe and do
- * not block.
+ * {@link Survey#canLead} and {@link #connected} block briefly; the other methods are thread-safe
+ * and do not block.
  *
  * <p>A node that has just started receives the log quickly, but must still apply it and compile its
  * code, and clients would wait for both. A node with an overdue fsync, or one that cannot
@@ -85,16 +85,27 @@ public final class TransferCandidates {
                 .collect(Collectors.joining("", "groups", " " + (connected ? CONNECTED : PARTIAL)));
     }
 
-    /**
-     * Whether a node reports that it can lead a group; a node of the first release always can. A
-     * node that cannot hear some leader is excluded, unless the same holds for this node.
-     */
-    public boolean canLead(String node, GroupReplica replica) {
-        List<String> words =
-                words(node, others.ask(PeerStatusExchange.WHICH_LEADS, ANSWER_MILLIS).get(node));
-        return words.equals(List.of(""))
-                || (words.contains(Integer.toString(replica.group()))
-                        && !(words.contains(PARTIAL) && hearsAllLeaders()));
+    Survey survey() {
+        return new Survey();
+    }
+
+    /** One round of answers, which is requested when it is first needed. Not thread-safe. */
+    final class Survey {
+        private @Nullable Map<String, CompletableFuture<String>> answers;
+
+        /**
+         * Whether a node reports that it can lead a group; a node of the first release always can.
+         * A node that cannot hear some leader is excluded, unless the same holds for this node.
+         */
+        boolean canLead(String node, GroupReplica replica) {
+            if (answers == null) {
+                answers = others.ask(PeerStatusExchange.WHICH_LEADS, ANSWER_MILLIS);
+            }
+            List<String> words = words(node, answers.get(node));
+            return words.equals(List.of(""))
+                    || (words.contains(Integer.toString(replica.group()))
+                            && !(words.contains(PARTIAL) && hearsAllLeaders()));
+        }
     }
 
     /**

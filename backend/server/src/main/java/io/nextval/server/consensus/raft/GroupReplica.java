@@ -452,6 +452,7 @@ public final class GroupReplica implements AutoCloseable {
     /** Called by the applying thread after each entry. */
     void applied(Batch batch, GroupState state) {
         stampIfReadable(state);
+        meters.applied(batch.commands().size());
         reads.applied(batch, state);
     }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class GroupMeters {
     private final int group;
     private final LongAdder numbers = new LongAdder();
+    private final LongAdder commands = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
     private final SizeHistogram batches = new SizeHistogram();
     private final DurationHistogram commits = new DurationHistogram();
@@ -39,6 +40,16 @@ public final class GroupMeters {
     /** How many numbers this node handed out as the group's leader. */
     public long numbers() {
         return numbers.sum();
+    }
+
+    /** This node, in any role, applied an entry with so many commands. */
+    public void applied(int count) {
+        commands.add(count);
+    }
+
+    /** How many commands this node has applied. */
+    public long commands() {
+        return commands.sum();
     }
 
     /** The group has a leader again, or another one. */
