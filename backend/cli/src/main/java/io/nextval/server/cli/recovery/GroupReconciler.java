@@ -14,7 +14,9 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.Slots;
 import io.nextval.server.state.TaskCommands;
+import io.nextval.server.state.sequences.OfflineTransfers;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
@@ -50,24 +52,66 @@ final class GroupReconciler {
     }
 
     /**
-     * Commits or aborts every unfinished task.
+     * Commits or aborts the catalog's current task, and every task that holds locks. A group aborts
+     * its part of a move or a rename: {@link SlotOwners} and {@link RenameRepair} carry those out.
      *
      * @param decisions by task id, whether a task that the catalog has finished was committed
      */
-    void endTasks(Map<Long, Boolean> decisions) {
+    void endStartedTasks(Map<Long, Boolean> decisions) {
         TaskInfo open = catalog.state().currentTask();
         for (OfflineGroup group : groups) {
             long holder = group.state().lockingTask();
-            if (holder != 0 && (open == null || open.id() != holder)) {
+            if (group.state().sequences().transfers().current() != null) {
+                finish(group, holder, false);
+            } else if (holder != 0
+                    && (open == null
+                            || open.id() != holder
+                            || open.task() instanceof Task.Transfer)) {
                 finish(group, holder, decisions.getOrDefault(holder, false));
             }
         }
-        for (TaskInfo task = open; task != null; task = catalog.state().currentTask()) {
+        if (open != null) {
+            end(open);
+        }
+    }
+
+    /** Makes the catalog and the groups agree on the slots as they are now. */
+    void adopt(SlotOwners slots) {
+        catalog.state().placement().recover(groups.size() - 1, slots.map());
+        for (OfflineGroup group : groups) {
+            group.state().sequences().transfers().setKnown();
+            group.state().sequences().transfers().resetBalance();
+        }
+        // A queued task must not run again on slots that have arrived from after its end.
+        for (int slot = 0; slot < Slots.COUNT; slot++) {
+            SlotCopy copy = slots.newest(slot);
+            OfflineGroup owner = groups.get(copy.group());
+            if (copy.seenTask() > finishedTask(owner)) {
+                finish(owner, copy.seenTask(), false);
+            }
+        }
+    }
+
+    /** Runs the tasks that were waiting for their turn, and aborts the moves and renames. */
+    void endQueuedTasks() {
+        for (TaskInfo task = catalog.state().currentTask();
+                task != null;
+                task = catalog.state().currentTask()) {
             end(task);
         }
     }
 
+    private static long finishedTask(OfflineGroup group) {
+        return new OfflineTransfers(group.state()).finishedTask();
+    }
+
     private void end(TaskInfo task) {
+        if (task.task() instanceof Task.Transfer) {
+            Finding refusal = Finding.refusal("interrupted by nextval recover");
+            catalog.apply(new DecideTaskCommand(task.id(), List.of(refusal)));
+            catalog.apply(new CompleteTaskCommand(task.id()));
+            return;
+        }
         Map<Integer, Command> steps = TaskCommands.prepareCommands(task, catalog.state().slots());
         if (!task.decided()) {
             List<Finding> findings = new ArrayList<>();
@@ -104,9 +148,14 @@ final class GroupReconciler {
         catalog.apply(new RecordNodeCommand(survivor));
     }
 
-    /** Consumes the ids that lost catalog entries may have assigned, and that a group may hold. */
+    /**
+     * Consumes the ids that lost catalog entries may have assigned, and that a group may hold. All
+     * groups end at the same task, so that none looks behind to a later recovery.
+     */
     void skipIds() {
-        for (int i = 0; i < IDS_SKIPPED; i++) {
+        long finished = groups.stream().mapToLong(GroupReconciler::finishedTask).max().orElse(0);
+        long last = 0;
+        for (int i = 0; i < IDS_SKIPPED || (last != 0 && last < finished); i++) {
             String name = "skipped-" + UUID.randomUUID();
             catalog.apply(new CreateUserCommand(catalog.ticket(), name, false, null));
             catalog.apply(new DropUserCommand(catalog.ticket(), List.of(name), true));
@@ -114,10 +163,14 @@ final class GroupReconciler {
             Task drop = new Task.DropSchemas(List.of(name), true, false);
             catalog.apply(new BeginTaskCommand(catalog.ticket(), drop));
             TaskInfo task = catalog.state().currentTask();
+            last = task == null ? 0 : task.id();
             if (task != null) {
                 catalog.apply(new DecideTaskCommand(task.id(), List.of()));
                 catalog.apply(new CompleteTaskCommand(task.id()));
             }
+        }
+        for (OfflineGroup group : groups.subList(1, groups.size())) {
+            finish(group, Math.max(last, finished), false);
         }
     }
 

@@ -5,23 +5,18 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.StoredGroup;
-import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.view.CounterList;
-import io.nextval.server.state.view.SequenceInfo;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -29,17 +24,13 @@ import java.util.UUID;
  * one of them. No directory changes before {@link #write}. One thread.
  */
 public final class Recovery {
-    private static final String REASON = "margin of nextval recover";
-
     private final StoppedNode node;
     private final Map<String, StoppedNode> survivors = new TreeMap<>();
     private final Map<Integer, String> sources = new TreeMap<>();
-    private final List<OfflineGroup> groups = new ArrayList<>();
-    private final List<RecoveryMargin> moves = new ArrayList<>();
-    private final List<CounterMargin> counterMoves = new ArrayList<>();
-    private final Set<String> dropped = new TreeSet<>();
+    private final TransferHistory history = new TransferHistory();
+    private final List<GroupState> older = new ArrayList<>();
     private final Map<Integer, FileTime> onlySnapshots = new TreeMap<>();
-    private final Set<String> schemas;
+    private final RecoveredGroups groups;
     private final List<String> others;
     private FileTime lastWritten = FileTime.fromMillis(0);
 
@@ -49,42 +40,31 @@ public final class Recovery {
      * @param node whose directory becomes that of the new cluster
      * @param retired the other survivors, or copies of their directories; only read
      * @param margin how many numbers of each sequence none of these nodes may have heard of
-     * @throws StartupException if a directory is damaged, not retired, or of another cluster
+     * @throws StartupException if a directory is damaged, not retired, or of another cluster, or if
+     *     none has the state of some slot
      */
     public Recovery(StoppedNode node, List<StoppedNode> retired, long margin) {
         this.node = node;
         retired.forEach(this::addSurvivor);
         List<Replay> replays = new ArrayList<>();
-        Map<Long, Boolean> decisions = new HashMap<>();
-        for (int group = 0; group < node.groups(); group++) {
-            Replay replay = newest(group);
+        for (Replay replay = newest(0); replay != null; replay = newest(replays.size())) {
             replays.add(replay);
-            decisions.putAll(replay.decisions());
-            groups.add(new OfflineGroup(replay.state()));
         }
         this.others =
-                groups.get(0).state().nodes().stream()
+                replays.get(0).state().nodes().stream()
                         .map(NodeRecord::id)
                         .filter(id -> !id.equals(node.id()))
                         .toList();
-        GroupReconciler reconciler = new GroupReconciler(groups);
         HostPort address = node.address(); // each start tells the catalog anew
-        reconciler.replaceNodes(
+        NodeRecord survivor =
                 new NodeRecord(
                         node.id(),
                         node.newIncarnation(),
                         address.toString(),
                         address.host(),
                         0,
-                        ""));
-        reconciler.endTasks(decisions);
-        reconciler.skipIds();
-        this.schemas = reconciler.createSchemas();
-        for (int group = 1; group < node.groups(); group++) {
-            move(groups.get(group), replays.get(group), margin);
-        }
-        moves.sort(Comparator.comparing(RecoveryMargin::name));
-        counterMoves.sort(Comparator.comparing(CounterMargin::name));
+                        "");
+        this.groups = new RecoveredGroups(replays, older, history, survivor, margin);
     }
 
     /** A survivor that could start again could form a quorum, and issue the same numbers. */
@@ -110,12 +90,31 @@ public final class Recovery {
     /** One node's copy of a group. */
     private record Copy(String node, Replay replay, FileTime written, boolean hasLog) {}
 
-    private Replay newest(int group) {
+    /** Null if no survivor has the group. */
+    private @Nullable Replay newest(int group) {
         Copy newest = read(node, group);
+        Map<Long, GroupState> byVersion = new HashMap<>();
         for (StoppedNode other : survivors.values()) {
             Copy copy = read(other, group);
-            newest = Replay.isNewer(copy.replay().end(), newest.replay().end()) ? copy : newest;
+            if (newest == null || copy == null) {
+                newest = newest == null ? copy : newest;
+                continue;
+            }
+            boolean newer = Replay.isNewer(copy.replay().end(), newest.replay().end());
+            GroupState behind = (newer ? newest : copy).replay().state();
+            newest = newer ? copy : newest;
+            // Only a state that lacks a task can have slots or names that the newest has lost.
+            long version = SlotCopy.versionOf(newest.replay().state());
+            byVersion.merge(
+                    SlotCopy.versionOf(behind),
+                    behind,
+                    (a, b) -> a.appliedEntries() >= b.appliedEntries() ? a : b);
+            byVersion.keySet().removeIf(known -> known >= version);
         }
+        if (newest == null) {
+            return null;
+        }
+        older.addAll(byVersion.values());
         sources.put(group, newest.node());
         lastWritten = newest.written().compareTo(lastWritten) > 0 ? newest.written() : lastWritten;
         if (!newest.hasLog()) {
@@ -124,42 +123,21 @@ public final class Recovery {
         return newest.replay();
     }
 
-    private static Copy read(StoppedNode from, int group) {
+    /** Null if the node has not created the group. It may have begun to create one more. */
+    private @Nullable Copy read(StoppedNode from, int group) {
         StoredGroup stored = new StoredGroup(from.raft(), from.clusterId(), group);
         try {
+            if (group > from.groups() || (group == from.groups() && !stored.whole())) {
+                return null;
+            }
             FileTime written = stored.lastWritten();
-            return new Copy(from.id(), Replay.of(stored, group), written, stored.hasLog());
+            return new Copy(
+                    from.id(), Replay.of(stored::read, group, history), written, stored.hasLog());
         } catch (IOException | RuntimeException e) {
             throw new StartupException(
                     StartupException.EXIT_DATA,
                     "group " + group + " in " + from.raft() + " cannot be read: " + e.getMessage(),
                     e);
-        }
-    }
-
-    private void move(OfflineGroup group, Replay replay, long margin) {
-        for (SequenceInfo now : group.state().sequenceInfos()) {
-            SequenceInfo furthest = replay.furthest(now);
-            if (now.counters() != null) {
-                continue;
-            }
-            RecoveryMargin move = RecoveryMargin.of(now, furthest, margin);
-            // Not by setval, which would forget the numbers of its keys.
-            Answer answer = group.moveOn(now.fullName(), move.to(), REASON);
-            if (!(answer instanceof Answer.Granted)) {
-                throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
-            }
-            moves.add(move);
-        }
-        group.stampNow();
-        for (CounterList list : group.state().sequenceList().counters(name -> true)) {
-            CounterMargin move =
-                    new CounterMargin(list, replay.earlierCounters(list.sequence().fullName()));
-            move.apply(group, margin, REASON);
-            counterMoves.add(move);
-        }
-        for (SequenceName name : replay.dropped().keySet()) {
-            dropped.add(name.qualified());
         }
     }
 
@@ -180,27 +158,11 @@ public final class Recovery {
 
     /** Whether a sequence has NEW COUNTERS SKIP in effect. */
     public boolean skipsInNewCounters() {
-        return counterMoves.stream().anyMatch(move -> move.skip() > 0);
+        return groups.counterMoves().stream().anyMatch(move -> move.skip() > 0);
     }
 
-    /** The sequences that have counters, by schema and name. */
-    List<CounterMargin> counterMoves() {
-        return counterMoves;
-    }
-
-    /** All other sequences, by schema and name. */
-    List<RecoveryMargin> moves() {
-        return moves;
-    }
-
-    /** Sequences that one of the last entries dropped, so that it may not have counted. */
-    Set<String> dropped() {
-        return dropped;
-    }
-
-    /** Schemas that were made again for the sequences in them. */
-    Set<String> schemas() {
-        return schemas;
+    RecoveredGroups groups() {
+        return groups;
     }
 
     /** Groups of which nothing is known behind a snapshot, and when that was written. */
@@ -222,11 +184,11 @@ public final class Recovery {
         return node.exchange(this::create);
     }
 
-    private void create(Path raft, UUID clusterId) throws IOException {
-        for (OfflineGroup group : groups) {
-            GroupState state = group.state();
+    private int create(Path raft, UUID clusterId) throws IOException {
+        for (GroupState state : groups.states()) {
             new StoredGroup(raft, clusterId, state.group())
                     .create(node.id(), node.address(), state);
         }
+        return groups.states().size();
     }
 }

@@ -30,8 +30,9 @@ public final class RecoveryReport {
                                 out.printf(
                                         "  %-19s from the log of node %s%n",
                                         group == 0 ? "catalog" : "group " + group, node));
-        List<RecoveryMargin> moves = recovery.moves();
-        out.println("  sequences           " + (moves.size() + recovery.counterMoves().size()));
+        RecoveredGroups groups = recovery.groups();
+        List<RecoveryMargin> moves = groups.moves();
+        out.println("  sequences           " + (moves.size() + groups.counterMoves().size()));
         if (!moves.isEmpty()) {
             out.println();
             out.printf(ROW, "sequence", "last known number", "next number");
@@ -62,18 +63,20 @@ public final class RecoveryReport {
                 out.println("  " + move.name() + " " + move.remark());
             }
         }
-        for (CounterMargin move : recovery.counterMoves()) {
+        for (CounterMargin move : groups.counterMoves()) {
             out.println("  " + move.name() + " " + move.remark());
         }
-        for (String name : recovery.dropped()) {
+        for (String name : groups.dropped()) {
             out.println(
                     "  "
                             + name
                             + " was dropped by one of the last statements, and is not restored");
         }
-        for (String schema : recovery.schemas()) {
+        for (String schema : groups.schemas()) {
             out.println("  the schema " + schema + " is recreated, because it contains sequences");
         }
+        groups.notes().forEach(note -> out.println("  " + note));
+        groups.warnings().forEach(warning -> out.println("  warning: " + warning));
     }
 
     private static String written(FileTime time, Instant now) {

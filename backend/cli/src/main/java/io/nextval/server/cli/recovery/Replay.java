@@ -3,64 +3,68 @@ package io.nextval.server.cli.recovery;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
 import io.nextval.server.consensus.raft.LogEnd;
-import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.SequenceName;
-import io.nextval.server.state.view.CounterList;
-import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * What one directory knows of a group: its state after every entry of its log.
  *
- * <p><b>Entries that nobody may have committed.</b> A leader has a few entries under way, and
- * begins only when all before its own are committed; so all but the last few of a log are. If one
- * of those puts a sequence back, the cluster may have gone on without it, and from where the
- * sequence was before. So {@link #furthest} remembers that place, and whoever goes on from there is
- * right in both cases.
+ * <p><b>Entries that may be uncommitted.</b> A leader has only a few entries in flight, so all but
+ * the last few of a log are committed. If one of those moves a sequence back, the cluster may have
+ * continued without it. {@link #earlier} therefore has the positions before each such entry.
  */
 final class Replay {
     /** A leader's proposer has two under way, and each node some of its own. */
     private static final int UNSURE_ENTRIES = 64;
 
+    /** A group's log, see {@link StoredGroup#read}. */
+    interface Log {
+        LogEnd read(Consumer<GroupState> snapshot, Consumer<Batch> entries) throws IOException;
+    }
+
+    private final TransferHistory history;
     private final Deque<Batch> last = new ArrayDeque<>();
-    private final Map<SequenceName, SequenceInfo> furthest = new HashMap<>();
-    private final Map<SequenceName, List<CounterList>> earlierCounters = new HashMap<>();
-    private final Map<Long, Boolean> decisions = new HashMap<>();
+    private final EarlierPositions earlier = new EarlierPositions();
+    private final Map<Long, TaskInfo> tasks = new TreeMap<>();
     private GroupState state;
     private LogEnd end = LogEnd.NONE;
 
-    private Replay(int group) {
+    private Replay(int group, TransferHistory history) {
+        this.history = history;
         state = GroupState.empty(group);
     }
 
     /**
      * Reads the group.
      *
+     * @param history receives the transfers that a sequencer group's log shows
      * @throws IOException if its files are damaged or not whole
      */
-    static Replay of(StoredGroup stored, int group) throws IOException {
-        Replay replay = new Replay(group);
-        replay.end = stored.read(replay::begin, replay::add);
+    static Replay of(Log log, int group, TransferHistory history) throws IOException {
+        Replay replay = new Replay(group, history);
+        replay.end = log.read(replay::begin, replay::add);
         for (Batch batch : replay.last) {
             if (batch.commands().stream().anyMatch(Command::mayRewind)) {
-                replay.remember();
+                replay.earlier.add(replay.state, SlotCopy.versionOf(replay.state), name -> true);
             }
             replay.apply(batch);
         }
+        history.atEnd(replay.state);
         return replay;
     }
 
     private void begin(GroupState snapshot) {
         state = snapshot;
+        noteTask();
     }
 
     private void add(Batch batch) {
@@ -71,33 +75,16 @@ final class Replay {
     }
 
     private void apply(Batch batch) {
+        history.beforeEntry(state, batch);
         state.apply(batch);
+        noteTask();
+    }
+
+    private void noteTask() {
         TaskInfo task = state.currentTask();
-        if (task != null && task.decided()) {
-            decisions.put(task.id(), task.commit());
+        if (task != null) {
+            tasks.put(task.id(), task);
         }
-    }
-
-    private void remember() {
-        for (CounterList list : state.sequenceList().counters(name -> true)) {
-            earlierCounters
-                    .computeIfAbsent(list.sequence().fullName(), name -> new ArrayList<>())
-                    .add(list);
-        }
-        for (SequenceInfo info : state.sequenceInfos()) {
-            furthest.merge(
-                    new SequenceName(info.schema(), info.name()),
-                    info,
-                    (a, b) -> isFurther(a, b) ? a : b);
-        }
-    }
-
-    private static boolean isFurther(SequenceInfo a, SequenceInfo b) {
-        if (a.lastValue() == b.lastValue()) {
-            return a.isCalled() && !b.isCalled();
-        }
-        boolean ascending = b.definition().increment() > 0;
-        return ascending == (a.lastValue() > b.lastValue());
     }
 
     /**
@@ -116,26 +103,20 @@ final class Replay {
         return state;
     }
 
+    /** The tasks that had their turn in the catalog's log, each as it was last seen. */
+    Collection<TaskInfo> tasks() {
+        return tasks.values();
+    }
+
     /** Whether each task was carried out that the log decided on, by the task's id. */
     Map<Long, Boolean> decisions() {
-        return decisions;
+        return tasks().stream()
+                .filter(TaskInfo::decided)
+                .collect(Collectors.toMap(TaskInfo::id, TaskInfo::commit));
     }
 
-    /** The same sequence, or where it may be further if its last change was never committed. */
-    SequenceInfo furthest(SequenceInfo info) {
-        SequenceInfo before = furthest.remove(new SequenceName(info.schema(), info.name()));
-        return before == null || info.definition().cycle() || !isFurther(before, info)
-                ? info
-                : before;
-    }
-
-    /** The counters of a sequence before each of the last entries that may have moved one back. */
-    List<CounterList> earlierCounters(SequenceName name) {
-        return earlierCounters.getOrDefault(name, List.of());
-    }
-
-    /** Sequences that were there before the last entries, and which {@link #furthest} never met. */
-    Map<SequenceName, SequenceInfo> dropped() {
-        return furthest;
+    /** The positions before each of the last entries that may have moved a sequence back. */
+    EarlierPositions earlier() {
+        return earlier;
     }
 }

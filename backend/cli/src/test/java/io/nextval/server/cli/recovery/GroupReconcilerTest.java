@@ -80,7 +80,7 @@ final class GroupReconcilerTest {
             prepare(task);
         }
 
-        ends.endTasks(Map.of());
+        ends.endStartedTasks(Map.of());
 
         assertThat(hasOrders()).isFalse();
     }
@@ -91,7 +91,7 @@ final class GroupReconcilerTest {
     void endsATaskWhoseEndTheGroupHasMissed(boolean commit) {
         prepare(7);
 
-        ends.endTasks(Map.of(7L, commit));
+        ends.endStartedTasks(Map.of(7L, commit));
 
         assertThat(hasOrders()).isEqualTo(!commit);
     }
@@ -100,7 +100,7 @@ final class GroupReconcilerTest {
     void keepsWhatATaskWouldDropOfWhichNothingIsKnown() {
         prepare(7);
 
-        ends.endTasks(Map.of());
+        ends.endStartedTasks(Map.of());
 
         assertThat(hasOrders()).isTrue();
     }
@@ -123,7 +123,7 @@ final class GroupReconcilerTest {
                         .orElseThrow();
         assertThat(create("shop", "bills", id)).isInstanceOf(Answer.Done.class);
         begin(DROP);
-        ends.endTasks(Map.of());
+        ends.endStartedTasks(Map.of());
         assertThat(hasOrders()).isFalse();
         assertThat(catalog.state().users()).isEmpty();
         assertThat(catalog.state().schemas())

@@ -100,7 +100,7 @@ public final class StoppedNode implements AutoCloseable {
         return newIncarnation;
     }
 
-    /** How many groups there are, the catalog included. */
+    /** How many groups the node has finished creating, the catalog included. */
     public int groups() {
         return identity.groups();
     }
@@ -144,7 +144,8 @@ public final class StoppedNode implements AutoCloseable {
 
     /** Writes the groups of a new cluster. */
     public interface Groups {
-        void create(Path raft, UUID clusterId) throws IOException;
+        /** Returns how many groups it has written, the catalog included. */
+        int create(Path raft, UUID clusterId) throws IOException;
     }
 
     /**
@@ -160,13 +161,13 @@ public final class StoppedNode implements AutoCloseable {
         try {
             delete(made);
             try (DataDirectory recovered = DataDirectory.open(made)) {
-                groups.create(recovered.raft(), clusterId);
+                int count = groups.create(recovered.raft(), clusterId);
                 recovered.save(
                         new NodeIdentity(
                                 identity.id(),
                                 newIncarnation,
                                 clusterId,
-                                identity.groups(),
+                                count,
                                 Map.of(identity.id(), address()),
                                 true,
                                 false,

@@ -82,6 +82,11 @@ public final class StoredGroup {
                 entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
     }
 
+    /** Whether the group exists, and has its term, its log and the snapshot before that. */
+    public boolean whole() throws IOException {
+        return new GroupDirectory(directory).whole();
+    }
+
     /** Whether there are entries behind the snapshot; a node that was sent one may have none. */
     public boolean hasLog() throws IOException {
         return !new GroupDirectory(directory).log().files().isEmpty();

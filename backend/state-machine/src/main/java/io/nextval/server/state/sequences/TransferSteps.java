@@ -221,7 +221,7 @@ public final class TransferSteps {
         }
     }
 
-    private boolean isSource(Task.Transfer transfer) {
+    boolean isSource(Task.Transfer transfer) {
         return transfer instanceof Task.RenameSequence rename
                 ? table.owns(slot(rename.from()))
                 : ((Task.MoveSlots) transfer).from() == table.group();
@@ -243,7 +243,7 @@ public final class TransferSteps {
         transfers.count(locks.task(), 1);
     }
 
-    private void release(Task.MoveSlots move) {
+    void release(Task.MoveSlots move) {
         for (Sequence sequence : TransferWriter.select(table.look(), move)) {
             table.release(Objects.requireNonNull(table.find(sequence.id())));
         }

@@ -82,8 +82,12 @@ public final class Transfers {
     }
 
     void count(long task, int sign) {
+        balance += sign * weight(task);
+    }
+
+    static long weight(long task) {
         long mixed = task * 0x9E37_79B9_7F4A_7C15L;
-        balance += sign * ((mixed ^ (mixed >>> 31)) * 0xBF58_476D_1CE4_E5B9L);
+        return (mixed ^ (mixed >>> 31)) * 0xBF58_476D_1CE4_E5B9L;
     }
 
     /** The transfer of the task that holds the locks; null if it has none. */

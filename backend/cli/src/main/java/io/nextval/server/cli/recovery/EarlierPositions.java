@@ -1,0 +1,143 @@
+package io.nextval.server.cli.recovery;
+
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.view.CounterList;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.server.state.view.SequenceList;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Positions that sequences had before the state that a recovery keeps: before a change that may not
+ * have been committed, in another group, or under another name. A sequence continues from the
+ * furthest of them, which is right whether or not the later change counted.
+ */
+final class EarlierPositions {
+    /**
+     * @param version when the sequence had its name, see {@link SlotCopy#version}
+     */
+    private record Seen(long version, SequenceInfo info, List<CounterList> counters) {}
+
+    private record Rename(long version, SequenceName to) {}
+
+    /** By sequence id, which a move keeps and a rename changes. */
+    private final Map<Long, Seen> byId = new HashMap<>();
+
+    private final Map<SequenceName, List<Rename>> renames = new HashMap<>();
+
+    /** Remembers where some sequences of a group are now. */
+    void add(GroupState state, long version, Predicate<SequenceName> which) {
+        SequenceList list = state.sequenceList();
+        list.forEach(
+                state.logTimeMillis(),
+                info -> {
+                    if (info.counters() == null && which.test(info.fullName())) {
+                        add(new Seen(version, info, List.of()));
+                    }
+                });
+        list.counters(which).forEach(one -> add(new Seen(version, one.sequence(), List.of(one))));
+    }
+
+    void addAll(EarlierPositions other) {
+        other.byId.values().forEach(this::add);
+    }
+
+    private void add(Seen seen) {
+        byId.merge(
+                seen.info().id(),
+                seen,
+                (a, b) ->
+                        new Seen(
+                                Math.max(a.version(), b.version()),
+                                isFurther(a.info(), b.info()) ? a.info() : b.info(),
+                                Stream.concat(a.counters().stream(), b.counters().stream())
+                                        .toList()));
+    }
+
+    /** Records a committed rename. Call it in the order of the tasks. */
+    void renamed(long task, SequenceName from, SequenceName to) {
+        renames.computeIfAbsent(from, name -> new ArrayList<>())
+                .add(new Rename(SlotCopy.versionOf(task), to));
+    }
+
+    /** All positions, by the names that their sequences have after the renames. */
+    Map<SequenceName, Positions> byFinalName() {
+        Map<SequenceName, Positions> byName = new HashMap<>();
+        for (Seen seen : byId.values()) {
+            byName.computeIfAbsent(
+                            finalName(seen.info().fullName(), seen.version()),
+                            name -> new Positions())
+                    .seen
+                    .add(seen);
+        }
+        return byName;
+    }
+
+    private SequenceName finalName(SequenceName first, long firstVersion) {
+        Rename last = new Rename(firstVersion, first);
+        for (Rename next = after(last); next != null; next = after(last)) {
+            last = next;
+        }
+        return last.to();
+    }
+
+    private @Nullable Rename after(Rename last) {
+        return renames.getOrDefault(last.to(), List.of()).stream()
+                .filter(rename -> rename.version() > last.version())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isFurther(SequenceInfo a, SequenceInfo b) {
+        if (a.lastValue() == b.lastValue()) {
+            return a.isCalled() && !b.isCalled();
+        }
+        boolean ascending = b.definition().increment() > 0;
+        return ascending == (a.lastValue() > b.lastValue());
+    }
+
+    /** The earlier positions under one name. */
+    static final class Positions {
+        private final List<Seen> seen = new ArrayList<>();
+
+        /** The same sequence, at the furthest of its positions. */
+        SequenceInfo furthest(SequenceInfo now) {
+            SequenceInfo furthest = now;
+            for (Seen one : seen) {
+                if (!now.definition().cycle() && isFurther(one.info(), furthest)) {
+                    furthest = at(now, one.info());
+                }
+            }
+            return furthest;
+        }
+
+        List<CounterList> counters() {
+            return seen.stream().flatMap(one -> one.counters().stream()).toList();
+        }
+
+        private static SequenceInfo at(SequenceInfo now, SequenceInfo position) {
+            return new SequenceInfo(
+                    now.id(),
+                    now.schema(),
+                    now.name(),
+                    now.definition(),
+                    position.lastValue(),
+                    position.isCalled(),
+                    now.epoch(),
+                    now.comment(),
+                    now.owner(),
+                    now.grants(),
+                    now.drawnLastHour(),
+                    now.drawnLastDay(),
+                    now.sequenceUsage());
+        }
+    }
+}

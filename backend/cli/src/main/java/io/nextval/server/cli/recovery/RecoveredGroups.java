@@ -1,0 +1,172 @@
+package io.nextval.server.cli.recovery;
+
+import io.nextval.server.command.NodeRecord;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.view.CounterList;
+import io.nextval.server.state.view.SequenceInfo;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The groups of the new cluster: the replayed states, made consistent with each other and advanced
+ * by the margin. It touches no files. One thread.
+ */
+final class RecoveredGroups {
+    private static final String REASON = "margin of nextval recover";
+
+    private final List<OfflineGroup> groups = new ArrayList<>();
+    private final EarlierPositions earlier = new EarlierPositions();
+    private final List<RecoveryMargin> moves = new ArrayList<>();
+    private final List<CounterMargin> counterMoves = new ArrayList<>();
+    private final Set<String> dropped = new TreeSet<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final Set<String> schemas;
+
+    /**
+     * @param newest the newest replay of each group that some survivor has, the catalog first
+     * @param older see {@link SlotOwners}
+     * @param history what all replays have recorded
+     * @param survivor the only node of the new cluster
+     * @throws StartupException if no survivor has the state of some slot
+     */
+    RecoveredGroups(
+            List<Replay> newest,
+            List<GroupState> older,
+            TransferHistory history,
+            NodeRecord survivor,
+            long margin) {
+        Replay catalog = newest.get(0);
+        history.addCatalog(catalog);
+        for (Replay replay : newest) {
+            groups.add(new OfflineGroup(replay.state()));
+            earlier.addAll(replay.earlier());
+        }
+        int highest = Math.max(catalog.state().placement().groups(), history.highestGroup());
+        while (groups.size() <= highest) {
+            groups.add(new OfflineGroup(GroupState.empty(groups.size())));
+        }
+        GroupReconciler reconciler = new GroupReconciler(groups);
+        reconciler.replaceNodes(survivor);
+        boolean groupAdded =
+                highest > 0 && groups.size() > catalog.state().placement().groups() + 1;
+        if (groupAdded
+                || states().stream().anyMatch(state -> state.sequences().transfers().known())) {
+            reconcileTransfers(reconciler, catalog.decisions(), older, history);
+        } else {
+            reconciler.endStartedTasks(catalog.decisions());
+        }
+        reconciler.endQueuedTasks();
+        reconciler.skipIds();
+        this.schemas = reconciler.createSchemas();
+        advance(margin);
+    }
+
+    private void reconcileTransfers(
+            GroupReconciler reconciler,
+            Map<Long, Boolean> decisions,
+            List<GroupState> older,
+            TransferHistory history) {
+        // Plan first: the end of a task changes how new a group looks, and may drop sequences.
+        SlotOwners slots = new SlotOwners(states(), older, history);
+        TransferAudit audit = new TransferAudit(slots, history);
+        RenameRepair renames = new RenameRepair(slots, history, audit);
+        reconciler.endStartedTasks(decisions);
+        slots.apply(earlier);
+        renames.apply(earlier);
+        reconciler.adopt(slots);
+        if (!audit.movedOn().isEmpty()) {
+            notes.add(
+                    "slots "
+                            + SlotOwners.text(audit.movedOn())
+                            + " are restored from before their last move: the margin must cover"
+                            + " all numbers since then");
+        }
+        notes.addAll(renames.notes());
+        warnings.addAll(renames.warnings());
+        if (!audit.complete()) {
+            warnings.add(
+                    "the logs do not show all of the last moves and renames; a sequence that was"
+                            + " renamed shortly before the failure may be missing, or exist under"
+                            + " both names");
+        }
+    }
+
+    private void advance(long margin) {
+        Map<SequenceName, EarlierPositions.Positions> positions = earlier.byFinalName();
+        EarlierPositions.Positions none = new EarlierPositions.Positions();
+        for (OfflineGroup group : groups.subList(1, groups.size())) {
+            List<SequenceInfo> sequences = group.state().sequenceInfos();
+            for (SequenceInfo now : sequences) {
+                if (now.counters() == null) {
+                    advance(group, now, positions.getOrDefault(now.fullName(), none), margin);
+                }
+            }
+            group.stampNow();
+            for (CounterList list : group.state().sequenceList().counters(name -> true)) {
+                SequenceName name = list.sequence().fullName();
+                CounterMargin move =
+                        new CounterMargin(list, positions.getOrDefault(name, none).counters());
+                move.apply(group, margin, REASON);
+                counterMoves.add(move);
+            }
+            sequences.forEach(sequence -> positions.remove(sequence.fullName()));
+        }
+        positions.keySet().forEach(name -> dropped.add(name.qualified()));
+        moves.sort(Comparator.comparing(RecoveryMargin::name));
+        counterMoves.sort(Comparator.comparing(CounterMargin::name));
+    }
+
+    private void advance(
+            OfflineGroup group, SequenceInfo now, EarlierPositions.Positions before, long margin) {
+        RecoveryMargin move = RecoveryMargin.of(now, before.furthest(now), margin);
+        // Not by setval, which would forget the numbers of its keys.
+        Answer answer = group.moveOn(now.fullName(), move.to(), REASON);
+        if (!(answer instanceof Answer.Granted)) {
+            throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
+        }
+        moves.add(move);
+    }
+
+    /** The state of each group, the catalog first. */
+    List<GroupState> states() {
+        return groups.stream().map(OfflineGroup::state).toList();
+    }
+
+    /** The sequences that have counters, by schema and name. */
+    List<CounterMargin> counterMoves() {
+        return counterMoves;
+    }
+
+    /** All other sequences, by schema and name. */
+    List<RecoveryMargin> moves() {
+        return moves;
+    }
+
+    /** Sequences that one of the last entries dropped, so that it may not have counted. */
+    Set<String> dropped() {
+        return dropped;
+    }
+
+    /** Schemas that were made again for the sequences in them. */
+    Set<String> schemas() {
+        return schemas;
+    }
+
+    /** What was done about unfinished moves and renames. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** The renames whose result the operator must check. */
+    List<String> warnings() {
+        return warnings;
+    }
+}

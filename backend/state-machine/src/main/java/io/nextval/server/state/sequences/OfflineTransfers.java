@@ -1,0 +1,94 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.command.ChunkCommand;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.BrokenStateException;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.SequenceName;
+import io.nextval.wire.codec.ByteReader;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+
+/**
+ * Copies slots and sequences between states that were taken out of their logs, for a recovery. It
+ * bypasses the freeze, the locks and the limits of a transfer, so it must never touch a running
+ * group. One thread.
+ */
+public final class OfflineTransfers {
+    private final GroupState state;
+    private final SequenceTable table;
+
+    public OfflineTransfers(GroupState state) {
+        this.state = state;
+        this.table = state.sequences();
+    }
+
+    /** What a committed transfer adds to the {@link Transfers#balance} of its source. */
+    public static long weight(long task) {
+        return Transfers.weight(task);
+    }
+
+    /** The id that the sequence in the export of a rename had in its source. */
+    public static long sequenceId(byte[] export) {
+        ByteReader in = new ByteReader(ByteBuffer.wrap(export), BrokenStateException::new);
+        in.readUpTo(Long.MAX_VALUE, "log time");
+        in.require(in.readUpTo(1, "sequence count") == 1, "a rename without a sequence");
+        return in.readUpTo(Long.MAX_VALUE, "sequence id");
+    }
+
+    /** The last task that the group has finished. */
+    public long finishedTask() {
+        return table.locks().finishedTask();
+    }
+
+    /** Whether the group is the source of its {@link Transfers#current} transfer. */
+    public boolean isSource(Task.Transfer transfer) {
+        return state.steps().transfers().isSource(transfer);
+    }
+
+    /** The export that the group has received and not installed; null unless it is complete. */
+    public byte @Nullable [] receivedExport() {
+        Transfers.Incoming copy = table.transfers().incoming();
+        if (copy == null || !copy.complete) {
+            return null;
+        }
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        copy.chunks.forEach(all::writeBytes);
+        return all.toByteArray();
+    }
+
+    /** Exports what the transfer takes; the groups that it names do not matter. */
+    public byte[] export(Task.Transfer transfer) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        try (TransferWriter writer = new TransferWriter(table, transfer, state.logTimeMillis())) {
+            writer.<RuntimeException>writeTo(
+                    ChunkCommand.BYTES_MAX, (chunk, last) -> all.writeBytes(chunk));
+        }
+        return all.toByteArray();
+    }
+
+    /** Installs slots that the group does not own, or a sequence under a name that is free. */
+    public void install(Task.Transfer transfer, byte[] export) {
+        if (table.adoptedAtEntry() == 0) {
+            table.setAdoptedAtEntry(state.appliedEntries());
+        }
+        new TransferReader(ByteBuffer.wrap(export), table, state.logTimeMillis()).install(transfer);
+        state.publishSizes();
+    }
+
+    /** Deletes slots with all their state. */
+    public void discard(Task.MoveSlots slots) {
+        state.steps().transfers().release(slots);
+        state.publishSizes();
+    }
+
+    /** Deletes a sequence that exists, and does not remember it as dropped. */
+    public void discard(SequenceName name) {
+        table.release(Objects.requireNonNull(table.find(name)));
+        state.publishSizes();
+    }
+}
