@@ -5,10 +5,12 @@ import static io.nextval.server.command.Feature.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.state.Answer;
 
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -22,11 +24,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Questions to the members of a group, which are others after a while. */
 @Timeout(60)
 class LeaderLinkIT {
+    private static final int ABANDONED = 40;
     private static final RaftPeerId SELF = RaftPeerId.valueOf("n1");
 
     private final UUID clusterId = UUID.randomUUID();
@@ -62,6 +66,39 @@ class LeaderLinkIT {
             }
         }
         assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void dropsQueuedCommandsThatNobodyWaitsFor() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = start("n2", port)) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+            await().until(replica::leading);
+            List<RaftPeer> peers = List.of(peer("n2", port));
+            CompletableFuture<Boolean> reachable = new CompletableFuture<>();
+            long before = replica.state().appliedEntries();
+
+            try (LeaderLink link =
+                    new LeaderLink(
+                            0,
+                            new PeerCapabilities(),
+                            members -> {
+                                var unused = reachable.join();
+                                return PeerClient.ordering(
+                                        replica.groupId(), members, ServerTls.OFF);
+                            })) {
+                for (int i = 1; i <= ABANDONED; i++) {
+                    link.send(new BarrierCommand(1, i), peers).cancel(false);
+                }
+                CompletableFuture<Answer> retry =
+                        link.send(new BarrierCommand(1, ABANDONED), peers);
+                reachable.complete(true);
+
+                assertThat(retry.join()).isInstanceOf(Answer.Done.class);
+                assertThat(replica.state().appliedEntries() - before).isLessThan(ABANDONED / 2);
+            }
+        }
     }
 
     private static RaftPeer peer(String id, PeerPort port) {

@@ -90,7 +90,12 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
 
     @Override
     public Answer submit(int group, Command command) throws GroupUnavailableException {
-        return await(group, replica(group).submit(command));
+        CompletableFuture<Answer> answer = replica(group).submit(command);
+        try {
+            return await(group, answer);
+        } finally {
+            answer.cancel(false); // if it is still queued, it would delay its retry
+        }
     }
 
     @Override

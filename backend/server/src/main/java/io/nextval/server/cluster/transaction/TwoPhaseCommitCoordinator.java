@@ -182,6 +182,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
             }
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("a group did not answer a step of a task", e);
+            pending.forEach(answer -> answer.cancel(false));
             return List.of();
         }
         return answers;

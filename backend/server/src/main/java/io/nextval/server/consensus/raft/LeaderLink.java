@@ -70,7 +70,11 @@ final class LeaderLink implements AutoCloseable {
         senders.allowCoreThreadTimeOut(true);
     }
 
-    /** Has the command applied; fails if no leader was found, in which case it still may be. */
+    /**
+     * Has the command applied; fails if no leader was found, in which case it still may be. A
+     * caller that stops waiting should complete or cancel the future: a command that is still
+     * queued is then dropped, and does not delay its own retry.
+     */
     CompletableFuture<Answer> send(Command command, Collection<RaftPeer> peers) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         try {
@@ -125,6 +129,9 @@ final class LeaderLink implements AutoCloseable {
 
     private void deliver(
             Command command, Collection<RaftPeer> peers, CompletableFuture<Answer> answer) {
+        if (answer.isDone()) {
+            return;
+        }
         try {
             answer.complete(call(peers, client -> client.submit(command)));
         } catch (IOException | RuntimeException e) {

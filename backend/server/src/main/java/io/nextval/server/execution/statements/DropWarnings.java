@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -32,6 +33,9 @@ import java.util.stream.Collectors;
  * itself. Any thread; never waits.
  */
 final class DropWarnings {
+    /** The warning is not worth a long wait, least of all on each retry of the statement. */
+    private static final long READ_MILLIS_MAX = 500;
+
     private final GroupReads reads;
     private final LastKnownReads local;
     private final Executor counters;
@@ -98,13 +102,15 @@ final class DropWarnings {
         return holders;
     }
 
-    /** A group without a leader must not keep the task from being queued. */
+    /** A group that is slow or has no leader must not keep the task from being queued. */
     private <T> CompletableFuture<T> read(
             @Nullable Set<SequenceName> names,
             Supplier<CompletableFuture<T>> newest,
             Supplier<T> lastKnown) {
         return reads.leaderless(names).isEmpty()
-                ? newest.get().exceptionallyAsync(silent -> lastKnown.get(), counters)
+                ? newest.get()
+                        .orTimeout(READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                        .exceptionallyAsync(silent -> lastKnown.get(), counters)
                 : CompletableFuture.supplyAsync(lastKnown, counters);
     }
 
