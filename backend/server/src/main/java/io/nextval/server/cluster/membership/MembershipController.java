@@ -277,6 +277,10 @@ public final class MembershipController implements AutoCloseable {
      * group has it, because the node must learn that it has to transfer its leaderships. Only
      * another node can tell when that is: a group need not send a node the entry that removes it.
      * So a leaving leader transfers the catalog first.
+     *
+     * <p>A new node enters the catalog first, from which it learns that groups were added. Adding
+     * it to a group that it has not created would block this thread, which may be the one that has
+     * to add it to the catalog.
      */
     private List<String> staying(GroupReplica replica, Plan plan) {
         List<String> staying = new ArrayList<>(plan.staying());
@@ -286,6 +290,10 @@ public final class MembershipController implements AutoCloseable {
                     .map(PeerIds::of)
                     .filter(peer -> !peer.equals(identity.peerId()) && !hasLeftOthers(peer))
                     .forEach(staying::add);
+        } else {
+            GroupPeers here = replica.peers();
+            GroupPeers catalog = raft.replicas().get(GroupState.CATALOG_GROUP).peers();
+            staying.removeIf(peer -> !here.has(peer) && !catalog.has(peer));
         }
         return staying;
     }

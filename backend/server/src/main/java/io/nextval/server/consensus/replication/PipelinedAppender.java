@@ -292,6 +292,7 @@ final class PipelinedAppender extends LogAppenderBase {
                 sendWhatIsDue();
             }
             breakSilence();
+            checkSilentNewcomer();
             getLeaderState().checkHealth(getFollower());
             long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
             getEventAwaitForSignal().await(Math.max(1, wait), TimeUnit.MILLISECONDS);
@@ -322,6 +323,19 @@ final class PipelinedAppender extends LogAppenderBase {
         }
         if (oldest != null && oldest.sent.elapsedTimeMs() > timeoutMillis) {
             connection.reset("no answer within " + timeoutMillis + " ms; " + progress());
+        }
+    }
+
+    /**
+     * Has Ratis check whether to give up adding a node. By itself it checks only when that node
+     * answers or the group is idle, so under load a silent node would block all membership changes
+     * for ever.
+     */
+    private void checkSilentNewcomer() {
+        FollowerInfo follower = getFollower();
+        if (getLeaderState().isFollowerBootstrapping(follower)
+                && follower.getLastRpcResponseTime().elapsedTimeMs() > timeoutMillis) {
+            getLeaderState().onFollowerSuccessAppendEntries(follower); // only schedules the check
         }
     }
 
