@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +36,6 @@ class ReplacedNodesFaultIT {
     private static final int ANSWERS_BETWEEN_CHANGES = 1000;
     private static final int CALLERS = 32;
     private static final int KILL_NINE = 137;
-    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
@@ -93,10 +91,7 @@ class ReplacedNodesFaultIT {
             cluster.awaitMembers(5);
             for (String id : leaving) {
                 workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);
-                NodeProcess node = cluster.node(id);
-                Sql.execute(urlWithout(cluster, node), "ALTER CLUSTER REMOVE NODE " + id);
-                assertThat(node.awaitExit(LIMIT)).as(node.tail(20)).isZero();
-                cluster.forget(node);
+                cluster.remove(cluster.node(id));
                 recorder.fired(id + " left", "it ended by itself");
             }
             workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);

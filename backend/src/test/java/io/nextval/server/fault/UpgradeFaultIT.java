@@ -9,6 +9,7 @@ import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
+import io.nextval.testkit.Spread;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.Workload;
@@ -77,6 +78,7 @@ class UpgradeFaultIT {
         first.forEach(node -> recorder.plan(node.id() + " upgraded"));
         first.forEach(node -> recorder.plan(node.id() + " replaced"));
         recorder.plan("n1 went back");
+        recorder.plan("slots moved");
 
         long begin = System.nanoTime();
         Driver driver = released.driver();
@@ -103,6 +105,9 @@ class UpgradeFaultIT {
                         return true;
                     });
             assertThat(Sql.rows(url, NEXT_CODE)).containsExactly("2026-001");
+            assertThat(cluster.groupOf("orders")).isEqualTo(3);
+            Spread.setGroups(cluster, 2);
+            recorder.fired("slots moved", "orders is in group " + cluster.groupOf("orders"));
             for (NodeProcess node : first) {
                 replace(cluster, node);
                 workload.awaitAnswers(ANSWERS_BETWEEN_CHANGES);

@@ -44,7 +44,7 @@ class RandomFaultSoak {
         System.out.println("random faults: repeat with -Dfaults.seed=" + seed);
         Equipment equipment = Equipment.detect(clusters.newDirectory());
 
-        SoakReport report = new SoakReport(seed, equipment, run(seed, time, equipment));
+        SoakReport report = new SoakReport(seed, equipment, always(), run(seed, time, equipment));
 
         Path page =
                 Files.createDirectories(Path.of("target", "faults"))
@@ -57,7 +57,10 @@ class RandomFaultSoak {
     private List<Round> run(long seed, Duration time, Equipment equipment) throws SQLException {
         Deck deck =
                 new Deck(
-                        kinds().stream().filter(kind -> equipment.includes(kind.needs())).toList());
+                        kinds().stream()
+                                .filter(kind -> equipment.includes(kind.needs()))
+                                .filter(kind -> !always().contains(kind))
+                                .toList());
         List<Integer> sizes =
                 setting("faults.nodes", "3,5,1").stream().map(Integer::valueOf).toList();
         long cycles = 1 + time.minusNanos(1).dividedBy(CYCLE_MAX);
@@ -69,7 +72,8 @@ class RandomFaultSoak {
             Duration part = time.multipliedBy(share(size)).dividedBy(shares * cycles);
             try (Testbed bed = new Testbed(clusters, size, equipment)) {
                 System.out.println("cluster of " + size + " in " + bed.directory());
-                rounds.add(Round.run(bed, deck, part, seed, new Random(seeds.nextLong())));
+                rounds.add(
+                        Round.run(bed, deck, always(), part, seed, new Random(seeds.nextLong())));
             }
             if (rounds.get(i).report().verdict() != Report.Verdict.HELD) {
                 break;
@@ -90,6 +94,12 @@ class RandomFaultSoak {
                 : names.stream()
                         .map(name -> FaultKind.valueOf(name.toUpperCase(Locale.ROOT)))
                         .toList();
+    }
+
+    private static List<FaultKind> always() {
+        String moves = System.getProperty("faults.moves", "sometimes");
+        assertThat(moves).as("-Dfaults.moves").isIn("sometimes", "always");
+        return moves.equals("always") ? List.of(FaultKind.MOVE_SLOTS, FaultKind.RENAME) : List.of();
     }
 
     private static List<String> setting(String name, String otherwise) {

@@ -47,6 +47,7 @@ final class ReportPage {
         add(
                 "<h1 class='%s'>%s</h1><p>%s</p>",
                 report.verdict(), report.verdict(), report.headline());
+        add("<p>%s</p>", report.transfers());
         add("<table><tr><th>fault<th>fired<th>");
         for (FaultKind kind : FaultKind.values()) {
             add(

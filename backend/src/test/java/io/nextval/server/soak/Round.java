@@ -1,6 +1,8 @@
 package io.nextval.server.soak;
 
+import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.ReplicaStates;
+import io.nextval.server.soak.testbed.Tally;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.server.soak.workloads.Load;
 import io.nextval.server.soak.workloads.Session;
@@ -36,10 +38,17 @@ record Round(
         List<Integer> answersPerSecond,
         List<HealthySpan> healthy,
         List<Schedule.Event> events,
+        Tally moves,
+        Tally renames,
         Report report) {
 
-    /** Injects faults until the time is over; stops early if the cluster does not recover. */
-    static Round run(Testbed bed, Deck deck, Duration time, long seed, Random seeds)
+    /**
+     * Injects faults until the time is over; stops early if the cluster does not recover.
+     *
+     * @param always faults that are in effect throughout, beside those of the deck
+     */
+    static Round run(
+            Testbed bed, Deck deck, List<FaultKind> always, Duration time, long seed, Random seeds)
             throws SQLException {
         bed.start();
         int size = bed.quorum().size();
@@ -62,10 +71,11 @@ record Round(
         long begin = System.nanoTime();
         try (Workload workload = new Workload("client", clients, schedule::pauseNanos, recorder)) {
             try {
-                schedule.begin();
+                schedule.begin(always, new Random(episodes.nextLong()));
                 do {
                     schedule.runEpisode(new Random(episodes.nextLong()));
                 } while (System.nanoTime() - begin < time.toNanos());
+                schedule.end();
                 workload.stop();
                 observed.addAll(verify(loads, new Session(bed.url(), recorder, seed)));
                 observed.addAll(ReplicaStates.compare(bed.cluster()));
@@ -88,6 +98,8 @@ record Round(
                     perSecond(history, begin),
                     history.healthy(),
                     schedule.events(),
+                    bed.slotMoves().tally(),
+                    bed.renamed().tally(),
                     report);
         }
     }

@@ -62,6 +62,7 @@ final class Schedule {
     private final HistoryRecorder history;
     private final List<String> busySequences;
     private final List<Event> events = new ArrayList<>();
+    private final List<Deck.Dealt> constant = new ArrayList<>();
     private volatile long burstUntilNanos = System.nanoTime();
 
     Schedule(Testbed bed, Deck deck, HistoryRecorder history, List<String> busySequences) {
@@ -80,10 +81,38 @@ final class Schedule {
         return List.copyOf(events);
     }
 
-    /** The liveness bound applies from the first answer of every sequence on. */
-    void begin() {
+    /**
+     * The liveness bound applies from the first answer of every sequence on.
+     *
+     * @param always faults that are in effect from now until the {@link #end}
+     */
+    void begin(List<FaultKind> always, Random random) {
         assertThat(awaitAnswers(Testbed.RECOVERY_LIMIT)).as("every sequence is answered").isTrue();
         bed.quorum().begin();
+        for (FaultKind kind : always) {
+            long from = System.nanoTime();
+            constant.add(new Deck.Dealt(kind, kind.inject(bed, random).orElseThrow(), from));
+        }
+    }
+
+    /**
+     * Ends the faults that were always in effect, and waits until the groups have followed the
+     * nodes.
+     */
+    void end() {
+        long until = System.nanoTime();
+        constant.forEach(fault -> fault.injection().repair().run());
+        for (Deck.Dealt fault : constant) {
+            events.add(
+                    new Event(
+                            fault.kind(),
+                            fault.injection().nodes(),
+                            fault.fromNanos(),
+                            until,
+                            fault.injection().recovery().complete()));
+        }
+        bed.slotMoves().awaitFinished();
+        bed.awaitWhole();
     }
 
     /** Throws if a node ends without a cause, or the cluster does not recover. */
@@ -93,7 +122,8 @@ final class Schedule {
         Map<FaultKind, String> evidence = new EnumMap<>(FaultKind.class);
         try {
             inject(active, random);
-            if (random.nextBoolean()) {
+            if (random.nextBoolean()
+                    || active.stream().anyMatch(fault -> fault.kind().transfers())) {
                 Patience.hold(random.nextInt(STAGGER_MILLIS_MAX));
                 inject(active, random);
             }
@@ -105,7 +135,11 @@ final class Schedule {
                 fault.injection().repair().run();
                 repaired.put(fault.kind(), System.nanoTime());
             }
-            active.sort(Comparator.comparing(fault -> fault.kind().changesMembers()));
+            active.sort(
+                    Comparator.comparing(
+                            Deck.Dealt::kind,
+                            Comparator.comparing(FaultKind::transfers)
+                                    .thenComparing(FaultKind::changesMembers)));
             for (Deck.Dealt fault : active) {
                 fault.injection()
                         .recovery()
@@ -143,7 +177,8 @@ final class Schedule {
                                         other ->
                                                 other == kind
                                                         || (other.changesMembers()
-                                                                && kind.changesMembers()));
+                                                                && kind.changesMembers())
+                                                        || (other.transfers() && kind.transfers()));
         deck.deal(bed, allowed, random)
                 .ifPresent(
                         fault -> {

@@ -2,14 +2,19 @@ package io.nextval.server.soak;
 
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
+import io.nextval.server.soak.testbed.Tally;
 import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The verdict of a run and its grounds. {@link #toString} is for a person. */
-record SoakReport(long seed, Equipment equipment, List<Round> rounds) {
+/**
+ * The verdict of a run and its grounds. {@link #toString} is for a person.
+ *
+ * @param always the faults that were in effect throughout; each must have fired in every round
+ */
+record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<Round> rounds) {
     /** A kind of fault that missed so often, and never fired, is broken. */
     private static final int MISSES_MAX = 3;
 
@@ -20,6 +25,7 @@ record SoakReport(long seed, Equipment equipment, List<Round> rounds) {
         }
         boolean proven =
                 !verdicts.contains(Report.Verdict.UNKNOWN)
+                        && always.stream().allMatch(kind -> count(kind, true) == rounds.size())
                         && Stream.of(FaultKind.values()).anyMatch(kind -> count(kind, true) > 0)
                         && Stream.of(FaultKind.values())
                                 .noneMatch(
@@ -44,6 +50,9 @@ record SoakReport(long seed, Equipment equipment, List<Round> rounds) {
         } else if (count(kind, false) > 0) {
             return count(kind, false) + " more without evidence, not counted";
         }
+        if (always.contains(kind)) {
+            return "in effect during the whole run";
+        }
         return count(kind, true) == 0 ? "not reached in this run" : "";
     }
 
@@ -62,9 +71,17 @@ record SoakReport(long seed, Equipment equipment, List<Round> rounds) {
                         Schedule.SILENCE_MAX.toSeconds());
     }
 
+    String transfers() {
+        return "slot moves: %s; renames: %s"
+                .formatted(
+                        rounds.stream().map(Round::moves).reduce(Tally.NONE, Tally::plus),
+                        rounds.stream().map(Round::renames).reduce(Tally.NONE, Tally::plus));
+    }
+
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(headline()).append('\n');
+        text.append(transfers()).append('\n');
         for (FaultKind kind : FaultKind.values()) {
             text.append(
                             "  %-22s %3d  %s"

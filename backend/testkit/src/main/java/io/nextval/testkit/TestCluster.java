@@ -1,5 +1,6 @@
 package io.nextval.testkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.wire.Frame;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -108,6 +110,21 @@ public final class TestCluster implements AutoCloseable {
         return node;
     }
 
+    /**
+     * Removes a running node, and waits for its exit. The cluster refuses while a group changes its
+     * voters.
+     */
+    public void remove(NodeProcess node) {
+        String others = url(nodes.stream().filter(other -> !other.equals(node)).toList());
+        await("the removal of " + node.id())
+                .atMost(MEMBERS_LIMIT)
+                .ignoreExceptionsMatching(
+                        e -> e instanceof SQLException sql && "55000".equals(sql.getSQLState()))
+                .untilAsserted(() -> Sql.execute(others, "ALTER CLUSTER REMOVE NODE " + node.id()));
+        assertThat(node.awaitExit(MEMBERS_LIMIT)).as(node.tail(20)).isZero();
+        forget(node);
+    }
+
     /** Counts a node out that was removed from the cluster. */
     public void forget(NodeProcess node) {
         nodes.remove(node);
@@ -191,7 +208,7 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Waits until each group is led by its own node, the catalog too. Nodes hand the lead over to
-     * it; after that, nobody moves it without a reason.
+     * it; after that, nobody moves it without a reason. For a cluster with one group per node.
      */
     public void awaitLeadersWhereTheyBelong() {
         await("each group is led by its own node")

@@ -9,6 +9,7 @@ import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Spread;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -39,7 +40,7 @@ final class StateTableFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    void restartCopiesSnapshotInstallationReplacementAndRecovery() throws Exception {
+    void restartCopiesMovesRenamesSnapshotInstallationReplacementAndRecovery() throws Exception {
         TestCluster cluster =
                 clusters.start(
                         1, "-Dnextval.raft.snapshotThreshold=50", "-Dnextval.raft.logPreserve=5");
@@ -54,6 +55,7 @@ final class StateTableFaultIT {
         state.assertKept("restart from a snapshot", cluster.url());
 
         assertCopies(state, cluster.url(), "current");
+        assertMovesAndRenames(state, cluster);
 
         // The log is cut behind a snapshot, so the nodes that stay have installed one.
         Sql.execute(cluster.url(), "CREATE SEQUENCE filler");
@@ -84,6 +86,31 @@ final class StateTableFaultIT {
         NodeProcess alone = clusters.launch(second.address(), second.address().arguments());
         await().atMost(LIMIT).until(() -> alone.log().contains(" ready: "));
         state.assertKept("recover", cluster.url(), 70, true);
+    }
+
+    /** Leaves one group with all slots, and three without any. */
+    private static void assertMovesAndRenames(StoredState state, TestCluster cluster)
+            throws SQLException {
+        String url = cluster.url();
+        List<String> names = Sql.rows(url, "SELECT name FROM nextval.sequences");
+        Spread.setGroups(cluster, 4);
+        assertThat(names).extracting(cluster::groupOf).isNotEmpty().doesNotContain(1);
+        state.assertKept("slot move", url);
+
+        Sql.execute(url, "CREATE SCHEMA attic");
+        for (String name : names) {
+            StoredState.run(
+                    url,
+                    "ALTER SEQUENCE " + name + " RENAME TO old_" + name,
+                    "ALTER SEQUENCE old_" + name + " SET SCHEMA attic",
+                    "ALTER SEQUENCE attic.old_" + name + " RENAME TO " + name,
+                    "ALTER SEQUENCE attic." + name + " SET SCHEMA public");
+        }
+        Sql.execute(url, "DROP SCHEMA attic");
+        state.assertKept("rename", url);
+
+        Spread.setGroups(cluster, 1);
+        state.assertKept("slot move back", url);
     }
 
     private void assertCopies(StoredState state, String url, String name) throws SQLException {
@@ -132,6 +159,7 @@ final class StateTableFaultIT {
         cluster.install(Distribution.find(), node);
         cluster.restart(node);
         state.assertKept("upgrade", cluster.url());
+        assertMovesAndRenames(state, cluster);
         StoredCounters.create(cluster.url());
         StoredCounters.assertKept("counters × upgrade", cluster.url(), 0);
     }

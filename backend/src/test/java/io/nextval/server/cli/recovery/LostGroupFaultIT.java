@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 @Tag("thorough")
 final class LostGroupFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final String TWO_GROUPS = "-Dnextval.raft.groups=2";
     private static final String DATA = "/var/lib/nextval";
     private static final List<String> SEQUENCES =
             IntStream.range(0, 6).mapToObj(i -> "s" + i).toList();
@@ -52,7 +53,7 @@ final class LostGroupFaultIT {
 
     @Test
     void theDocumentedStepsBringBackEverySequenceWithoutReissuingANumber() throws Exception {
-        TestCluster cluster = clusters.start(5, "-Dnextval.raft.groups=2");
+        TestCluster cluster = clusters.start(5, TWO_GROUPS);
         loseGroupOne(cluster);
         NodeProcess first = cluster.node("n1");
         List<NodeProcess> others = List.of(cluster.node("n4"), cluster.node("n5"));
@@ -132,12 +133,12 @@ final class LostGroupFaultIT {
     }
 
     private void assertGoesOn(NodeAddress first, List<NodeProcess> others) {
-        NodeProcess recovered = clusters.launch(first, first.arguments());
+        NodeProcess recovered = clusters.launch(first, first.arguments(), TWO_GROUPS);
         for (NodeProcess node : others) {
             NodeAddress empty = node.address().withData(clusters.newDirectory());
             List<String> arguments = new ArrayList<>(empty.arguments());
             arguments.addAll(List.of("--join", first.raft()));
-            clusters.launch(empty, arguments);
+            clusters.launch(empty, arguments, TWO_GROUPS);
         }
         await("three voters in every group")
                 .atMost(LIMIT)

@@ -9,6 +9,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.NextByNameCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
@@ -208,7 +209,13 @@ class MembershipControllerIT {
         }
     }
 
+    /**
+     * Fixes the number of groups, so that the sequence stays in its group however long a test
+     * takes.
+     */
     private void create(GrowingCluster cluster) {
+        assertThat(cluster.ask(0, new SetGroupsCommand(cluster.ticket(0), 1)))
+                .isInstanceOf(Answer.Done.class);
         Answer created =
                 cluster.ask(
                         ORDERS,

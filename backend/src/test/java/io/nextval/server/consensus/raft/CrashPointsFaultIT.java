@@ -63,6 +63,7 @@ class CrashPointsFaultIT {
     private static final List<String> SETTINGS =
             List.of(
                     "-Dnextval.raft.snapshotThreshold=" + SNAPSHOT_ENTRIES,
+                    "-Dnextval.raft.groups=1",
                     "-Dnextval.raft.logPreserve=1");
 
     /** So many keys fill a segment, and twice as many a chunk of a snapshot. */

@@ -31,7 +31,9 @@ public enum FaultKind {
     SNAPSHOT_INSTALLATION(NONE),
     JOIN(NONE),
     REMOVE(NONE),
-    REPLACE(NONE);
+    REPLACE(NONE),
+    MOVE_SLOTS(NONE),
+    RENAME(NONE);
 
     private final Equipment needs;
 
@@ -60,6 +62,8 @@ public enum FaultKind {
             case JOIN -> MembershipFaults.join(bed, random);
             case REMOVE -> MembershipFaults.remove(bed, random);
             case REPLACE -> MembershipFaults.replace(bed, random);
+            case MOVE_SLOTS -> TransferFaults.moveSlots(bed, random);
+            case RENAME -> TransferFaults.rename(bed, random);
         };
     }
 
@@ -70,6 +74,11 @@ public enum FaultKind {
     /** At most one such fault is in effect, and it recovers after the others. */
     public boolean changesMembers() {
         return this == JOIN || this == REMOVE || this == REPLACE;
+    }
+
+    /** Such a fault harms no node, so a second one always joins it. It recovers last of all. */
+    public boolean transfers() {
+        return this == MOVE_SLOTS || this == RENAME;
     }
 
     public String label() {

@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.command.Batch;
 import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Slots;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.history.Violation;
+import io.nextval.wire.SlotRun;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -27,6 +29,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Compares the replicas of each group by the SHA-256 of their state at one common log entry. A
@@ -37,7 +41,7 @@ public final class ReplicaStates {
 
     /**
      * Waits until all nodes have applied what any had, kills them, and compares what they stored.
-     * No client may be running.
+     * No client may be running, and no slot may be moving.
      */
     public static List<Violation> compare(TestCluster cluster) throws IOException {
         await("all replicas have applied the same entries")
@@ -53,7 +57,45 @@ public final class ReplicaStates {
         cluster.killAll();
         Map<String, Path> directories = new TreeMap<>();
         cluster.nodes().forEach(node -> directories.put(node.id(), node.address().data()));
-        return compare(directories, groups);
+        List<Violation> violations = compare(directories, groups);
+        List<GroupState> states = new ArrayList<>();
+        for (int group = 0; group < groups; group++) {
+            Replica replica = Replica.read(cluster.nodes().get(0).address().data(), group);
+            states.add(replica.stateAt(replica.end()));
+        }
+        violations.addAll(compareSlots(states));
+        return violations;
+    }
+
+    /**
+     * Each group owns the slots that the catalog gives it, and has no sequence of another slot. The
+     * states are by group.
+     */
+    static List<Violation> compareSlots(List<GroupState> states) {
+        List<SlotRun> map = states.get(GroupState.CATALOG_GROUP).slots();
+        List<Violation> violations = new ArrayList<>();
+        for (GroupState state : states.subList(1, states.size())) {
+            IntPredicate given = slot -> Slots.owner(map, slot) == state.group();
+            long slots =
+                    IntStream.range(0, Slots.COUNT)
+                            .filter(
+                                    slot ->
+                                            given.test(slot)
+                                                    != (Slots.owner(state.ownedSlots(), slot)
+                                                            != -1))
+                            .count();
+            long sequences =
+                    state.sequenceInfos().stream()
+                            .filter(info -> !given.test(Slots.of(info.schema(), info.name())))
+                            .count();
+            if (slots + sequences > 0) {
+                String text =
+                        "group %d and the catalog differ on %d slots and %d sequences"
+                                .formatted(state.group(), slots, sequences);
+                violations.add(new Violation(Violation.Kind.DIVERGED, text, List.of()));
+            }
+        }
+        return violations;
     }
 
     /** Compares the data directories of stopped nodes, given by node id. */
@@ -110,12 +152,17 @@ public final class ReplicaStates {
             return state.appliedEntries() + log.size();
         }
 
-        String hashAt(long entries) {
+        GroupState stateAt(long entries) {
             for (Iterator<Batch> rest = log.iterator(); state.appliedEntries() < entries; ) {
                 state.apply(rest.next());
             }
+            return state;
+        }
+
+        String hashAt(long entries) {
             try {
-                byte[] hash = MessageDigest.getInstance("SHA-256").digest(state.snapshot());
+                byte[] hash =
+                        MessageDigest.getInstance("SHA-256").digest(stateAt(entries).snapshot());
                 return HexFormat.of().formatHex(hash)
                         + " after "
                         + state.appliedEntries()

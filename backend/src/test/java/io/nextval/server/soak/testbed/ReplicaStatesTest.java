@@ -2,11 +2,15 @@ package io.nextval.server.soak.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.command.AdoptSlotsCommand;
+import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.StoredGroup;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Slots;
 import io.nextval.testkit.history.Violation;
+import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +40,30 @@ class ReplicaStatesTest {
         assertThat(ReplicaStates.compare(Map.of("n1", first, "n2", same, "n3", other), 1))
                 .extracting(Violation::kind)
                 .containsExactly(Violation.Kind.DIVERGED);
+    }
+
+    @Test
+    void convictsTheGroupThatOwnsOtherSlotsThanTheCatalogSays() {
+        GroupState catalog = owning(0, Slots.COUNT - 1);
+
+        assertThat(ReplicaStates.compareSlots(List.of(catalog, owning(1, Slots.COUNT - 1))))
+                .isEmpty();
+        assertThat(ReplicaStates.compareSlots(List.of(catalog, owning(1, 100))))
+                .extracting(Violation::kind)
+                .containsExactly(Violation.Kind.DIVERGED);
+    }
+
+    private static GroupState owning(int group, int lastSlot) {
+        List<SlotRun> runs = List.of(new SlotRun(0, lastSlot, 1));
+        GroupState state = GroupState.empty(group);
+        state.apply(
+                new Batch(
+                        0,
+                        List.of(
+                                group == 0
+                                        ? new AssignSlotsCommand(runs)
+                                        : new AdoptSlotsCommand(0, lastSlot))));
+        return state;
     }
 
     private Path stored(String id, long logTimeMillis) throws IOException {

@@ -15,6 +15,9 @@ import io.nextval.wire.GroupInfo;
 import io.nextval.wire.Topology;
 
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,10 +35,11 @@ public final class Testbed implements AutoCloseable {
     /** For a node to start, and for the cluster to be whole again after a fault. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
 
-    /** Snapshots, purges and the replacement of dead voters happen within seconds. */
+    /** Snapshots, purges, the replacement of dead voters and regrouping happen within seconds. */
     private static final String[] SETTINGS = {
         "-Dnextval.raft.snapshotThreshold=300",
         "-Dnextval.raft.logPreserve=30",
+        "-Dnextval.raft.regroupSeconds=3",
         "-Dnextval.raft.replaceVoterAfterMillis=4000"
     };
 
@@ -52,6 +56,8 @@ public final class Testbed implements AutoCloseable {
     private final TestCluster cluster;
     private final Quorum quorum;
     private final Victims victims;
+    private final SlotMoves slotMoves;
+    private final RenamedSequence renamed = new RenamedSequence();
     private int joins;
 
     /** Prepares a cluster; {@link #start} starts it. */
@@ -67,6 +73,7 @@ public final class Testbed implements AutoCloseable {
         cluster = clusters.prepare(addresses.subList(0, size), directory, SETTINGS);
         quorum = new Quorum(size);
         victims = new Victims(cluster, quorum);
+        slotMoves = new SlotMoves(this, addresses);
     }
 
     public void start() {
@@ -160,9 +167,22 @@ public final class Testbed implements AutoCloseable {
         return postgresPorts;
     }
 
-    /** How many groups there are, the catalog included. */
-    public int groups() {
-        return TestCluster.topology(cluster.nodes().get(0)).orElseThrow().groups().size();
+    /** A connection for an operator, who tries again while all nodes are down. */
+    public Connection connect() {
+        return await("a connection")
+                .atMost(RECOVERY_LIMIT)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .until(() -> DriverManager.getConnection(url()), Objects::nonNull);
+    }
+
+    public SlotMoves slotMoves() {
+        return slotMoves;
+    }
+
+    public RenamedSequence renamed() {
+        return renamed;
     }
 
     public TestCluster cluster() {

@@ -26,6 +26,7 @@ public interface Load {
                 KeysLoad.overHttp(),
                 new AccountsLoad(),
                 new SeriesLoad(),
+                new RenameLoad(),
                 new DdlLoad(),
                 new ManySequencesLoad());
     }

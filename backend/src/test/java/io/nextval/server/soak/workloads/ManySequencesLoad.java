@@ -1,5 +1,7 @@
 package io.nextval.server.soak.workloads;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
@@ -7,14 +9,16 @@ import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /** Many rarely used sequences, each with a start and an increment of its own. */
-final class ManySequencesLoad implements Load {
+public final class ManySequencesLoad implements Load {
     private static final int SEQUENCES = 500;
 
     @Override
@@ -40,6 +44,31 @@ final class ManySequencesLoad implements Load {
                 history,
                 seeds,
                 session -> session.next("many_" + (1 + session.random().nextInt(SEQUENCES)), 1));
+    }
+
+    @Override
+    public void verify(Session session) throws SQLException {
+        assertListedOnce(session.connection());
+    }
+
+    /**
+     * A catalog query lists each of them exactly once, unless it warns that it shows an old state.
+     */
+    public static void assertListedOnce(Connection connection) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows =
+                        statement.executeQuery(
+                                "SELECT name FROM nextval.sequences WHERE name LIKE 'many%'")) {
+            while (rows.next()) {
+                names.add(rows.getString(1));
+            }
+            if (statement.getWarnings() == null) {
+                assertThat(List.of(names.size(), Set.copyOf(names).size()))
+                        .as("listed sequences, and distinct ones")
+                        .containsOnly(SEQUENCES);
+            }
+        }
     }
 
     @Override

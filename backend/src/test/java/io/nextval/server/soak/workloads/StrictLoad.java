@@ -1,34 +1,44 @@
 package io.nextval.server.soak.workloads;
 
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.server.state.Slots;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.Workload;
 import io.nextval.testkit.history.HistoryRecorder;
 import io.nextval.testkit.history.SequenceRule;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Single numbers from one strict sequence in each group, so that no group can stall unnoticed. */
-final class StrictLoad implements Load {
-    private final List<String> sequences = new ArrayList<>();
+/**
+ * Single numbers from strict sequences whose slots are spread evenly, so that no group can stall
+ * unnoticed, wherever the slots move. Two clients race for each sequence in turn.
+ */
+public final class StrictLoad implements Load {
+    /** One in each twelfth of the slots: a cluster of the harness has at most six groups. */
+    public static final List<String> SEQUENCES = spread(12);
+
+    private final AtomicInteger turns = new AtomicInteger();
+
+    private static List<String> spread(int count) {
+        Map<Integer, String> byPart = new TreeMap<>();
+        for (int i = 0; byPart.size() < count; i++) {
+            String name = "strict_" + i;
+            byPart.putIfAbsent(Slots.of("public", name) * count / Slots.COUNT, name);
+        }
+        return List.copyOf(byPart.values());
+    }
 
     @Override
     public List<SequenceRule> create(Testbed bed) throws SQLException {
-        Set<Integer> covered = new HashSet<>();
-        int sequencerGroups = bed.groups() - 1;
-        for (int i = 0; covered.size() < sequencerGroups; i++) {
-            String name = "strict_" + i;
-            Sql.execute(bed.url(), "CREATE SEQUENCE " + name);
-            if (covered.add(bed.cluster().groupOf(name))) {
-                sequences.add(name);
-            }
+        for (String sequence : SEQUENCES) {
+            Sql.execute(bed.url(), "CREATE SEQUENCE " + sequence);
         }
-        return sequences.stream().map(SequenceRule::ascending).toList();
+        return SEQUENCES.stream().map(SequenceRule::ascending).toList();
     }
 
     @Override
@@ -39,6 +49,7 @@ final class StrictLoad implements Load {
                 history,
                 seeds,
                 session ->
-                        session.next(sequences.get(session.random().nextInt(sequences.size())), 1));
+                        session.next(
+                                SEQUENCES.get(turns.getAndIncrement() / 2 % SEQUENCES.size()), 1));
     }
 }
