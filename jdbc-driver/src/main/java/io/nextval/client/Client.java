@@ -32,9 +32,6 @@ import java.util.concurrent.TimeUnit;
 
 /** One cluster, as all connections of the JVM share it; got from {@link Clients}. Any thread. */
 public final class Client {
-    private static final String SAME_NUMBER =
-            "the key may have been assigned a number; a retry with the same key"
-                    + " returns that number";
     private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final Cluster cluster;
@@ -106,11 +103,10 @@ public final class Client {
             ZoneId zone,
             Deadline deadline)
             throws ClientException {
-        for (Object parameter : parameters) {
-            if (parameter instanceof String text) {
-                checkText(text);
-            }
+        if (prepared.isNumberOfKey()) {
+            return keyCall(prepared, parameters, zone, deadline).await();
         }
+        checkTexts(parameters);
         String schema = prepared.schema();
         String sql = prepared.sql();
         Program program = prepared.program();
@@ -121,10 +117,8 @@ public final class Client {
                                 new CommandRequest(
                                         program.slot(), schema, sql, parameters, timeZone),
                                 deadline)
-                        : ask(
-                                prepared,
-                                new Execute(-1, null, schema, sql, parameters, timeZone),
-                                deadline);
+                        : askAnyNode(
+                                new Execute(-1, null, schema, sql, parameters, timeZone), deadline);
         if (reply instanceof Result result) {
             return result;
         }
@@ -185,47 +179,43 @@ public final class Client {
             ZoneId zone,
             Deadline deadline)
             throws ClientException {
-        List<RetryingCall> calls = new ArrayList<>();
+        List<KeyCall> calls = new ArrayList<>();
         List<Result> results = new ArrayList<>();
         try {
             for (int i = 0; i < prepared.size(); i++) {
-                for (Object parameter : parameters.get(i)) {
-                    if (parameter instanceof String text) {
-                        checkText(text);
-                    }
-                }
-                PreparedProgram each = prepared.get(i);
-                Frame request =
-                        new Execute(
-                                -1,
-                                null,
-                                each.schema(),
-                                each.sql(),
-                                parameters.get(i),
-                                timeZone(zone));
-                RetryingCall call =
-                        new RetryingCall(
-                                cluster, cluster.groupOf(each.program().slot()), request, null);
+                KeyCall call = keyCall(prepared.get(i), parameters.get(i), zone, deadline);
                 calls.add(call);
-                call.begin(deadline);
+                call.enqueue();
             }
-            for (RetryingCall call : calls) {
-                Frame reply = answer(call, SAME_NUMBER, deadline);
-                if (!(reply instanceof Result result)) {
-                    throw RetryingCall.failure(reply);
-                }
-                results.add(result);
+            calls.forEach(KeyCall::flush);
+            for (KeyCall call : calls) {
+                results.add(call.await());
             }
         } catch (ClientException e) {
             if (results.isEmpty()) {
                 throw e;
             }
         } finally {
-            for (RetryingCall call : calls.subList(results.size(), calls.size())) {
-                Frame unused = call.giveUp();
-            }
+            calls.subList(results.size(), calls.size()).forEach(KeyCall::abandon);
         }
         return results;
+    }
+
+    /**
+     * Prepares one execution of a program that {@linkplain PreparedProgram#isNumberOfKey has a
+     * key}.
+     */
+    public KeyCall keyCall(
+            PreparedProgram prepared,
+            List<@Nullable Object> parameters,
+            ZoneId zone,
+            Deadline deadline)
+            throws ClientException {
+        checkTexts(parameters);
+        Execute text =
+                new Execute(
+                        -1, null, prepared.schema(), prepared.sql(), parameters, timeZone(zone));
+        return new KeyCall(cluster, prepared, text, deadline);
     }
 
     /** What applications of a database have in common, see {@link DatabaseUse}. */
@@ -346,24 +336,14 @@ public final class Client {
                 : noAnswer(deadline, call.reason(), ClientException.NOTHING_DONE);
     }
 
-    /** A query may be sent again at any time; the number of a key comes from its group's leader. */
-    private Frame ask(PreparedProgram prepared, Frame request, Deadline deadline)
-            throws ClientException {
-        return prepared.isNumberOfKey()
-                ? ask(cluster.groupOf(prepared.program().slot()), request, SAME_NUMBER, deadline)
-                : askAnyNode(request, deadline);
-    }
-
     private Frame askAnyNode(Frame request, Deadline deadline) throws ClientException {
-        return ask(null, request, ClientException.NOTHING_DONE, deadline);
+        return answer(
+                new RetryingCall(cluster, null, request, null),
+                ClientException.NOTHING_DONE,
+                deadline);
     }
 
-    private Frame ask(@Nullable GroupRoute group, Frame request, String outcome, Deadline deadline)
-            throws ClientException {
-        return answer(new RetryingCall(cluster, group, request, null), outcome, deadline);
-    }
-
-    private static Frame answer(RetryingCall call, String outcome, Deadline deadline)
+    static Frame answer(RetryingCall call, String outcome, Deadline deadline)
             throws ClientException {
         Frame reply = call.drive(deadline);
         if (reply == null) {
@@ -378,7 +358,7 @@ public final class Client {
         return reply;
     }
 
-    private static ClientException noAnswer(Deadline deadline, String reason, String outcome) {
+    static ClientException noAnswer(Deadline deadline, String reason, String outcome) {
         return new ClientException(
                 ClientException.NO_ANSWER,
                 Retry.SAFE,
@@ -388,6 +368,14 @@ public final class Client {
                         + reason
                         + "); "
                         + outcome);
+    }
+
+    private static void checkTexts(List<@Nullable Object> parameters) throws ClientException {
+        for (Object parameter : parameters) {
+            if (parameter instanceof String text) {
+                checkText(text);
+            }
+        }
     }
 
     private static void checkText(String text) throws ClientException {
@@ -400,9 +388,18 @@ public final class Client {
                             + " characters exceeds the limit of "
                             + ClientLimits.SQL_CHARS_MAX);
         }
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+        if (hasSurrogate(text) && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw new ClientException(
                     "22021", Retry.NEVER, "the statement has an unpaired surrogate character");
         }
+    }
+
+    private static boolean hasSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -38,6 +38,7 @@ public final class PreparedProgram {
     private final boolean aggregates;
     private final Shape shape;
     private final @Nullable String firstWrite;
+    private final @Nullable ColumnSource keySource;
 
     PreparedProgram(
             String schema,
@@ -72,6 +73,7 @@ public final class PreparedProgram {
         }
         this.firstWrite = isDrawnByServer() ? serverFunction() : write;
         this.shape = findShape();
+        this.keySource = findKeySource();
     }
 
     public String schema() {
@@ -132,6 +134,21 @@ public final class PreparedProgram {
         return program.kind() == ProgramKind.QUERY && !program.sequences().isEmpty();
     }
 
+    /**
+     * Returns the idempotency key if the program is a plain {@code number_for} and the key is a
+     * string or an integer. Otherwise returns null, and a server must evaluate the text.
+     */
+    public @Nullable String plainKey(List<@Nullable Object> parameters) {
+        Object key = null;
+        if (keySource instanceof ColumnSource.Constant constant) {
+            key = constant.value();
+        } else if (keySource instanceof ColumnSource.Argument argument
+                && argument.parameter() <= parameters.size()) {
+            key = parameters.get(argument.parameter() - 1);
+        }
+        return key instanceof String || key instanceof Long ? key.toString() : null;
+    }
+
     /** Whether a server executes it and returns one row with a drawn number or its text. */
     public boolean isDrawnByServer() {
         return isNumberOfKey()
@@ -172,6 +189,17 @@ public final class PreparedProgram {
     private static ResultColumn column(ProgramColumn column) {
         String type = column.typeName();
         return new ResultColumn(column.label(), type.equals(ProgramColumn.UNTYPED) ? "text" : type);
+    }
+
+    /** A name in backticks may mean another sequence next time, so a server must resolve it. */
+    private @Nullable ColumnSource findKeySource() {
+        return isNumberOfKey()
+                        && program.columns().size() == 1
+                        && program.columns().get(0).source()
+                                instanceof ColumnSource.NumberOfKey number
+                        && sql.indexOf('`') < 0
+                ? number.key()
+                : null;
     }
 
     private Shape findShape() {

@@ -4,8 +4,10 @@ import io.nextval.client.connection.Exchange;
 import io.nextval.client.connection.Link;
 import io.nextval.client.connection.NotSent;
 import io.nextval.client.connection.Peer;
+import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Retry;
@@ -53,6 +55,10 @@ final class RetryingCall {
     private final Frame request;
     private final @Nullable CombinedBatch batch;
     private final Backoff backoff = new Backoff();
+
+    /** Sent instead of a {@link NumberFor} to a node whose protocol version lacks that frame. */
+    private @Nullable Execute fallback;
+
     private @Nullable GroupRoute group;
     private @Nullable Exchange exchange;
     private @Nullable Node node;
@@ -95,9 +101,27 @@ final class RetryingCall {
         return offered;
     }
 
-    /** Sends the first attempt without waiting for the reply, so that calls can be pipelined. */
-    void begin(Deadline deadline) throws ClientException {
-        Exchange unused = send(deadline);
+    /** Creates a call for the number of a key, which older nodes get as {@code fallback}. */
+    static RetryingCall ofKey(
+            Cluster cluster, GroupRoute group, NumberFor request, Execute fallback) {
+        RetryingCall call = new RetryingCall(cluster, group, request, null);
+        call.fallback = fallback;
+        return call;
+    }
+
+    /**
+     * Queues the first attempt, so that calls can be pipelined. The caller must call {@link #flush}
+     * before it waits for any of them.
+     */
+    void enqueue(Deadline deadline) throws ClientException {
+        Exchange unused = send(deadline, true);
+    }
+
+    void flush() {
+        Exchange sent = exchange;
+        if (sent != null) {
+            sent.link.flush();
+        }
     }
 
     /**
@@ -107,8 +131,9 @@ final class RetryingCall {
     @Nullable Frame drive(Deadline deadline) throws ClientException {
         deadline.count();
         while (true) {
-            Exchange sent = exchange != null ? exchange : send(deadline);
+            Exchange sent = exchange != null ? exchange : send(deadline, false);
             if (sent != null) {
+                sent.away = false;
                 long check = System.nanoTime() + checkNanos();
                 sent.link.await(sent, check - deadline.nanos() < 0 ? check : deadline.nanos());
                 Frame reply = sent.reply();
@@ -219,7 +244,7 @@ final class RetryingCall {
         return Math.min(cluster.answerTimeoutNanos() / 4, ClientLimits.CANCEL_MILLIS * 1_000_000L);
     }
 
-    private @Nullable Exchange send(Deadline deadline) throws ClientException {
+    private @Nullable Exchange send(Deadline deadline, boolean pipelined) throws ClientException {
         if (attempts > 1 && cluster.isLost(group) && !hasConnectedMember()) {
             cluster.discovery().refresh(null, deadline);
         }
@@ -227,10 +252,20 @@ final class RetryingCall {
         node = to;
         try {
             Link link = to.link(deadline);
-            Exchange attempt = new Exchange(link, request, batch, Thread.currentThread());
+            Frame frame =
+                    fallback != null && link.welcome().version() < NumberFor.VERSION
+                            ? fallback
+                            : request;
+            Exchange attempt = new Exchange(link, frame, batch, Thread.currentThread());
             exchange = attempt;
             cluster.discovery().poll(link, attempt.sentNanos);
-            link.start(attempt, deadline);
+            if (pipelined) {
+                // The thread may wait for other calls first, and cannot read this link until then.
+                attempt.away = true;
+                link.enqueue(attempt, deadline);
+            } else {
+                link.start(attempt, deadline);
+            }
             return attempt;
         } catch (IOException e) {
             unreachable(to, e);
@@ -284,7 +319,9 @@ final class RetryingCall {
             refusal = null;
             reason = node + ": redirected, " + redirect.reason() + " " + redirect.leaderNodeId();
             Node at = node;
-            if (group == null && redirect.reason() == RedirectReason.NOT_LEADER) {
+            // The node routes a query by its own slot map, which may be newer than this client's.
+            boolean query = request instanceof Execute execute && execute.ticket() == null;
+            if ((group == null || query) && redirect.reason() == RedirectReason.NOT_LEADER) {
                 group = cluster.group(redirect.group());
             }
             if (group != null && at != null) {

@@ -20,6 +20,7 @@ public sealed interface Frame
                 SaslInitial,
                 SaslResponse,
                 Reserve,
+                NumberFor,
                 Welcome,
                 Plan,
                 Registered,

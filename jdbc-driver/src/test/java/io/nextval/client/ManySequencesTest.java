@@ -3,9 +3,14 @@ package io.nextval.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.client.ScriptedNode.Drop;
 import io.nextval.client.ScriptedNode.Ignore;
 import io.nextval.client.ScriptedNode.Obey;
+import io.nextval.client.ScriptedNode.Say;
+import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Requests for many sequences leave together, and have nothing else in common. */
 @Timeout(60)
@@ -88,6 +94,29 @@ class ManySequencesTest {
         Future<Long> waiting = threads.submit(() -> silent.next(2 * SECONDS_20));
         assertThatAllHaveTheirs(callers());
         assertThat(waiting.isDone()).isFalse();
+    }
+
+    @Test
+    void eachCallIsExecutedOnceAlthoughRepliesAreLostOrRedirected() throws Exception {
+        AtomicInteger draws = new AtomicInteger();
+        cluster.node(0)
+                .script(
+                        request ->
+                                switch (request instanceof Next
+                                        ? draws.incrementAndGet() % 200
+                                        : 1) {
+                                    case 0 -> new Drop(true);
+                                    case 50 -> new Drop(false);
+                                    case 100 ->
+                                            new Say(new Redirect(RedirectReason.NOT_READY, 1, ""));
+                                    case 150 -> new Say(new Redirect(RedirectReason.MOVED, 1, ""));
+                                    default -> new Obey();
+                                });
+
+        assertThatAllHaveTheirs(callers());
+
+        assertThat(cluster.executions()).isEqualTo(CALLERS * CALLS);
+        assertThat(cluster.node(0).acceptedConnections()).isGreaterThan(CALLERS);
     }
 
     @Test

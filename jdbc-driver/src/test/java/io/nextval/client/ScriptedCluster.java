@@ -13,6 +13,7 @@ import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NodeInfo;
 import io.nextval.wire.Notice;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Pong;
 import io.nextval.wire.Redirect;
@@ -67,6 +68,8 @@ public final class ScriptedCluster implements Closeable {
     private final Map<String, Counter> counters = new HashMap<>();
     private final Map<UUID, Long> registrations = new LinkedHashMap<>();
     private final Map<String, Frame> answers = new HashMap<>();
+    private final Map<String, Frame> keys = new HashMap<>();
+    private int owner = 1;
     private long lastId;
     private long lastRegistration;
     private long executions;
@@ -105,6 +108,12 @@ public final class ScriptedCluster implements Closeable {
     /** Says from now on that nodes are at this host; null for their addresses. */
     synchronized void advertise(@Nullable String name) {
         host = name == null ? "" : name;
+        topologyVersion++;
+    }
+
+    /** Moves all slots to another group. Only {@link NumberFor} is refused by the old one. */
+    synchronized void moveSlotsTo(int group) {
+        owner = group;
         topologyVersion++;
     }
 
@@ -186,6 +195,9 @@ public final class ScriptedCluster implements Closeable {
         if (node != nodes.get(leader)) {
             return new Redirect(RedirectReason.NOT_LEADER, 1, nodes.get(leader).id());
         }
+        if (request instanceof NumberFor number) {
+            return numberFor(number);
+        }
         if (request instanceof Register register) {
             return new Registered(
                     registrations.computeIfAbsent(register.clientId(), id -> ++lastRegistration));
@@ -196,6 +208,17 @@ public final class ScriptedCluster implements Closeable {
         }
         return answers.computeIfAbsent(
                 ticket.registration() + "/" + ticket.call(), key -> apply(request));
+    }
+
+    private Frame numberFor(NumberFor request) {
+        Counter counter = counters.get(request.name());
+        if (request.group() != owner) {
+            return new Redirect(RedirectReason.MOVED, request.group(), "");
+        }
+        return counter == null
+                ? missing('"' + request.name() + '"')
+                : keys.computeIfAbsent(
+                        request.name() + "/" + request.key(), key -> grant(counter, 1, true));
     }
 
     private static Ticket ticket(Frame request) {
@@ -334,7 +357,7 @@ public final class ScriptedCluster implements Closeable {
                 listed.stream().map(n -> new NodeInfo(n.id(), hostOf(n), n.port())).toList(),
                 List.of(
                         new GroupInfo(0, ids, nodes.get(leader).id()),
-                        new GroupInfo(1, ids, nodes.get(leader).id())),
-                List.of(new SlotRun(0, 4095, 1)));
+                        new GroupInfo(owner, ids, nodes.get(leader).id())),
+                List.of(new SlotRun(0, 4095, owner)));
     }
 }

@@ -125,7 +125,7 @@ class SharedLinkTest {
     }
 
     @Test
-    void aCallEndsInTimeThoughAnotherOneIsStuckInWriting() throws ClientException {
+    void aCallEndsInTimeThoughAnotherOneIsStuckInWriting() throws Exception {
         cluster.node(0).pause();
         Exchange unread = new Exchange(link, new Ping(), null, Thread.currentThread());
         assertThat(link.start(unread, Deadline.after(SECONDS_20))).isTrue();
@@ -137,7 +137,8 @@ class SharedLinkTest {
                                 link.start(
                                         new Exchange(link, large, null, Thread.currentThread()),
                                         Deadline.after(SECONDS_20)));
-        await().until(() -> isSomebodyIn(Link.class, "write"));
+        Class<?> output = Class.forName(Link.class.getPackageName() + ".FrameOutput");
+        await().until(() -> isSomebodyIn(output, "writeGuarded"));
         long start = System.nanoTime();
         assertThatThrownBy(() -> orders.next(TimeUnit.MILLISECONDS.toNanos(300)))
                 .hasMessageContaining("no number was consumed");

@@ -48,6 +48,19 @@ final class BenchFaultIT {
     }
 
     @Test
+    @Extended
+    void measuresKeysAndPrintsGroupsAndCallsPerEntry() throws Exception {
+        try (NextvalCommand bench =
+                bench("--nodes 1 --threads 2 --warmup 0 --first 0 --seconds 1 --keys")) {
+            assertThat(bench.awaitExit()).as("%s%s", bench.out(), bench.err()).isZero();
+            assertThat(bench.out())
+                    .contains(", 1 sequencer group")
+                    .containsPattern("number_for has [12]\\.\\d calls per log entry")
+                    .containsPattern("number_for: [\\d,]+ values, 0 duplicates, 0 gaps");
+        }
+    }
+
+    @Test
     void saysWhichValueIsBadAndStartsNothing() throws Exception {
         try (NextvalCommand bench = bench("--threads 1,0")) {
             assertThat(bench.awaitExit()).isEqualTo(2);

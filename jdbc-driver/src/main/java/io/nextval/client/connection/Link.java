@@ -7,6 +7,9 @@ import io.nextval.wire.Envelope;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Goodbye;
+import io.nextval.wire.Next;
+import io.nextval.wire.NextByName;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Welcome;
 import io.nextval.wire.codec.FrameCodec;
@@ -14,17 +17,14 @@ import io.nextval.wire.codec.FrameCodec;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A connection to one node, shared by all threads. {@link #start} sends a request, {@link #await}
@@ -49,17 +49,21 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Link {
     private static final int MASK = ClientLimits.EXCHANGES_MAX - 1;
     private static final int PING_ID = Integer.MAX_VALUE;
-    private static final int LARGE_FRAME_BYTES = 4 * 1024;
-    private static final int LARGE_WRITE_MILLIS_MAX = 5_000;
+
+    /** With fewer requests in flight, draws do not wait for each other. */
+    private static final int CONCURRENCY_MIN = 4;
+
+    /** How long the concurrency at the last read predicts further draws. */
+    private static final long CONCURRENCY_NANOS = 10_000_000;
 
     private final Endpoint endpoint;
     private final Welcome welcome;
     private final Peer peer;
     private final Socket socket;
     private final FrameInput input;
-    private final OutputStream out;
+    private final FrameOutput output;
     private final long tickNanos;
-    private final ReentrantLock writing = new ReentrantLock();
+
     private final AtomicBoolean reading = new AtomicBoolean();
     private final AtomicBoolean retired = new AtomicBoolean();
     private final AtomicReferenceArray<@Nullable Exchange> table =
@@ -72,6 +76,9 @@ public final class Link {
     private volatile long lastReadNanos = System.nanoTime();
 
     private volatile long pingedNanos = lastReadNanos;
+
+    /** The requests that were in flight at the last read. */
+    private volatile int concurrency;
 
     /**
      * A link over {@code secured}, which runs over {@code socket} or is the same. Closing the link
@@ -90,7 +97,7 @@ public final class Link {
         this.peer = Peer.of(welcome, secured);
         this.socket = socket;
         this.input = input;
-        this.out = secured.getOutputStream();
+        this.output = new FrameOutput(this, secured.getOutputStream());
         this.tickNanos = tickMillis * 1_000_000L;
         secured.setSoTimeout(tickMillis);
     }
@@ -126,11 +133,36 @@ public final class Link {
     }
 
     /**
-     * Sends the request; the exchange will end. False if nothing was sent, and so the exchange has
-     * ended as {@link NotSent}: the link is closed or full, or another thread was writing until the
-     * deadline. Without one the caller does not wait for that.
+     * Sends the request; the exchange will end. Under load, a draw waits briefly for the draws of
+     * other callers, see {@link FrameOutput}. Returns false if nothing was sent, and so the
+     * exchange has ended as {@link NotSent}: the link is closed or full, or another thread was
+     * writing until the deadline.
+     *
+     * @param deadline null if the caller must not wait for other threads
      */
     public boolean start(Exchange exchange, @Nullable Deadline deadline) {
+        boolean draw = isDraw(exchange.request);
+        boolean gathers = draw && deadline != null && expectsMoreDraws(exchange.sentNanos);
+        boolean sent = submit(exchange, deadline, draw);
+        if (sent && gathers) {
+            output.gather();
+        } else {
+            output.flush();
+        }
+        return sent;
+    }
+
+    /** As {@link #start}, but the request may stay queued until the caller calls {@link #flush}. */
+    public boolean enqueue(Exchange exchange, Deadline deadline) {
+        return submit(exchange, deadline, true);
+    }
+
+    /** Writes the queued requests. */
+    public void flush() {
+        output.flush();
+    }
+
+    private boolean submit(Exchange exchange, @Nullable Deadline deadline, boolean queues) {
         if (!claim(exchange)) {
             exchange.lose(new NotSent("closed, or too many requests in flight"));
             return false;
@@ -142,25 +174,30 @@ public final class Link {
                             ? execute.forVersion(welcome.version())
                             : exchange.request;
             byte[] frame = FrameCodec.encode(exchange.requestId, request);
-            if (!writing.tryLock() && (deadline == null || !Locks.tryLock(writing, deadline))) {
-                return false;
-            }
-            try {
-                if (isOpen()) {
-                    sent = true;
-                    write(frame);
-                }
-            } catch (IOException e) {
-                close(e);
-            } finally {
-                writing.unlock();
-            }
+            sent =
+                    (queues && isOpen() && output.offer(exchange, frame))
+                            || output.write(frame, deadline);
         } finally {
             if (!sent && abandon(exchange)) {
                 exchange.lose(new NotSent("not sent"));
             }
         }
         return sent;
+    }
+
+    private static boolean isDraw(Frame request) {
+        return request instanceof Next
+                || request instanceof NumberFor
+                || request instanceof NextByName;
+    }
+
+    /** Whether several callers have just had replies or wait for them. Never for a lone caller. */
+    private boolean expectsMoreDraws(long nowNanos) {
+        return concurrency >= CONCURRENCY_MIN && nowNanos - lastReadNanos < CONCURRENCY_NANOS;
+    }
+
+    boolean isInFlight(Exchange exchange) {
+        return table.get(exchange.requestId & MASK) == exchange;
     }
 
     /** Returns when the exchange has ended, or around {@code untilNanos}. */
@@ -234,36 +271,8 @@ public final class Link {
             return pinged;
         }
         pingedNanos = nowNanos;
-        if (writing.tryLock()) {
-            try {
-                out.write(FrameCodec.encode(PING_ID, new Ping()));
-            } catch (IOException e) {
-                close(e);
-            } finally {
-                writing.unlock();
-            }
-        }
+        output.ping(FrameCodec.encode(PING_ID, new Ping()));
         return nowNanos;
-    }
-
-    /**
-     * Small frames fit into the system's buffers even if the server does not read. A large one may
-     * block, and with it all that want to write, so the timer looks after it.
-     */
-    private void write(byte[] frame) throws IOException {
-        if (frame.length < LARGE_FRAME_BYTES) {
-            out.write(frame);
-            return;
-        }
-        Future<?> guard =
-                Threads.later(
-                        LARGE_WRITE_MILLIS_MAX,
-                        () -> close(new IOException("write timed out: the server is not reading")));
-        try {
-            out.write(frame);
-        } finally {
-            boolean unused = guard.cancel(false);
-        }
     }
 
     private void read(Exchange own, long untilNanos) {
@@ -274,6 +283,7 @@ public final class Link {
                 try {
                     input.fill();
                     lastReadNanos = System.nanoTime();
+                    concurrency = inFlight.get();
                     deliver(wakes);
                 } catch (SocketTimeoutException e) {
                     wakeOverdue(wakes);

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * name a sequence by its schema, unless that is {@code public}. The text has been parsed, so it is
  * well-formed; what is not understood is passed over. Used for one text.
  */
-final class NamePositions {
+public final class NamePositions {
     private static final Pattern MISSING =
             Pattern.compile("(\\w+ \")(.*)(\" does not exist)", Pattern.DOTALL);
 
@@ -42,7 +42,7 @@ final class NamePositions {
     }
 
     /** The error with the name as it was written, and with the place, if the text has it. */
-    static ClientException placed(ClientException e, PreparedProgram program) {
+    public static ClientException placed(ClientException e, PreparedProgram program) {
         return placed(e, program.schema(), program.sql(), program.names());
     }
 

@@ -8,6 +8,7 @@ import io.nextval.wire.GetTopology;
 import io.nextval.wire.Hello;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Register;
@@ -37,6 +38,7 @@ final class ClientFrames {
         switch (frame.type()) {
             case FrameType.NEXT -> next((Next) frame, out);
             case FrameType.NEXT_BY_NAME -> nextByName((NextByName) frame, out);
+            case FrameType.NUMBER_FOR -> numberFor((NumberFor) frame, out);
             case FrameType.HELLO -> hello((Hello) frame, out);
             case FrameType.PREPARE -> {
                 Prepare prepare = (Prepare) frame;
@@ -85,6 +87,8 @@ final class ClientFrames {
                             in.string(),
                             in.count(),
                             in.bool());
+            case FrameType.NUMBER_FOR ->
+                    new NumberFor(in.unsignedInt(), in.string(), in.string(), in.string());
             case FrameType.HELLO -> hello(in);
             case FrameType.PREPARE -> new Prepare(in.string(), in.string());
             case FrameType.REGISTER -> new Register(in.unsignedInt(), in.uuid());
@@ -124,6 +128,13 @@ final class ClientFrames {
         out.string(next.name());
         out.unsigned(next.count());
         out.bool(next.atomic());
+    }
+
+    private static void numberFor(NumberFor request, WireWriter out) {
+        out.unsigned(request.group());
+        out.string(request.schema());
+        out.string(request.name());
+        out.string(request.key());
     }
 
     private static void setValue(SetValue set, WireWriter out) {

@@ -18,6 +18,7 @@ final class ColumnSourceFields {
     private static final int SERIES_VALUE = 9;
     private static final int CALL = 10;
     private static final int AGGREGATE = 11;
+    private static final int NUMBER_OF_KEY = 12;
 
     private final int sequences;
     private final int parameters;
@@ -44,6 +45,10 @@ final class ColumnSourceFields {
             writeExpression(set.called(), out);
         } else if (source instanceof ColumnSource.Opaque) {
             out.u8(OPAQUE);
+        } else if (source instanceof ColumnSource.NumberOfKey number) {
+            out.u8(NUMBER_OF_KEY);
+            out.unsigned(number.sequence());
+            writeExpression(number.key(), out);
         } else {
             writeExpression(source, out);
         }
@@ -59,6 +64,8 @@ final class ColumnSourceFields {
                     new ColumnSource.SetTo(
                             sequence(in), expression(in.u8(), in, 0), expression(in.u8(), in, 0));
             case OPAQUE -> new ColumnSource.Opaque();
+            case NUMBER_OF_KEY ->
+                    new ColumnSource.NumberOfKey(sequence(in), expression(in.u8(), in, 0));
             default -> expression(tag, in, 0);
         };
     }

@@ -40,6 +40,14 @@ public sealed interface ColumnSource {
     /** A column of a query, of which only label and type are known. */
     record Opaque() implements ColumnSource {}
 
+    /**
+     * The number of an idempotency key, as the only column of a query: {@code number_for}. Since
+     * version 5.
+     *
+     * @param key a constant or an argument
+     */
+    record NumberOfKey(int sequence, ColumnSource key) implements ColumnSource {}
+
     /** The value of one of the row's {@link RowSource#inputs}. Since version 5. */
     record Input(int index) implements ColumnSource {}
 

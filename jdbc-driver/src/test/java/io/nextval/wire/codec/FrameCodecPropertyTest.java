@@ -10,6 +10,7 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.Notice;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Program;
 import io.nextval.wire.Reserve;
@@ -122,6 +123,7 @@ class FrameCodecPropertyTest {
             @ForAll long increment,
             @ForAll @LongRange(min = 0) long validMillis) {
         comesBack(1, new Reserve(1, new Ticket(1, 2, 1), "s", name, count));
+        comesBack(1, new NumberFor(1, "s", "orders", name));
         comesBack(1, new Reserved(4097, first, count, increment, validMillis, count));
     }
 
@@ -178,7 +180,8 @@ class FrameCodecPropertyTest {
                         new ColumnSource.NextOf(0),
                         new ColumnSource.CurrentOf(0),
                         new ColumnSource.Last(),
-                        new ColumnSource.Opaque()));
+                        new ColumnSource.Opaque(),
+                        new ColumnSource.NumberOfKey(0, new ColumnSource.Constant("key"))));
     }
 
     private Arbitrary<SessionAction> actions() {

@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.bench.BenchReport;
+import io.nextval.server.cli.bench.ClusterUsage;
 import io.nextval.server.cli.bench.ComparedDatabase;
 import io.nextval.server.cli.bench.Comparison;
 import io.nextval.server.cli.bench.Database;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** {@code nextval bench}: measures throughput and latency. */
 @Command(
@@ -31,7 +33,9 @@ import java.util.concurrent.TimeUnit;
         description = {
             "Measure the throughput and latency of nextval over JDBC.",
             "Each thread has its own connection. Without a URL, the command starts a local"
-                    + " cluster. It checks every value for duplicates."
+                    + " cluster with the default settings, and also prints the calls per log entry"
+                    + " and the processor time of the busiest node. It checks every value for"
+                    + " duplicates."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -98,6 +102,13 @@ final class BenchCommand implements Callable<Integer> {
     private int rows = 1;
 
     @Option(
+            names = "--keys",
+            description =
+                    "Also measure number_for with a new key for each call, in alternation."
+                            + " The keys stay in memory until the measurement ends.")
+    private boolean keys;
+
+    @Option(
             names = "--nodes",
             paramLabel = "N",
             description = "Number of nodes of the local cluster, 1 to 9. Default: 3.")
@@ -144,7 +155,7 @@ final class BenchCommand implements Callable<Integer> {
         ClusterDirectory directory = ClusterDirectory.of(data);
         try {
             if (url != null) {
-                return measure(directory.path(), url);
+                return measure(directory.path(), url, () -> ClusterUsage.NONE);
             }
             streams.err()
                     .println(
@@ -152,26 +163,30 @@ final class BenchCommand implements Callable<Integer> {
                                     + nodes
                                     + (nodes == 1 ? " server process in " : " server processes in ")
                                     + directory.path());
-            try (LocalCluster cluster = LocalCluster.start(directory, nodes, null)) {
-                return measure(directory.path(), cluster.url());
+            try (LocalCluster cluster = LocalCluster.start(directory, nodes, null, List.of())) {
+                return measure(directory.path(), cluster.url(), () -> ClusterUsage.of(cluster));
             }
         } finally {
             directory.deleteIfTemporary();
         }
     }
 
-    private int measure(Path directory, String target)
+    private int measure(Path directory, String target, Supplier<ClusterUsage> usage)
             throws IOException, SQLException, InterruptedException {
         String query = rows == 1 ? Database.ONE_ROW : Database.ROWS;
         List<Database> databases = new ArrayList<>();
-        databases.add(new Database("nextval", () -> DriverManager.getConnection(target), query));
+        Database.Connections connections = () -> DriverManager.getConnection(target);
+        databases.add(new Database("nextval", connections, query, usage));
+        if (keys) {
+            databases.add(new Database("number_for", connections, Database.WITH_KEY, usage));
+        }
         if (compare != null) {
             databases.add(
                     ComparedDatabase.of(compare, driver, compareSql == null ? query : compareSql));
         }
         BenchReport report = new BenchReport(streams.out());
         Machine machine = Machine.measure(directory);
-        report.printMachine(machine, target);
+        report.printMachine(machine, target, databases.get(0).groups());
         report.printHeader();
         Comparison comparison =
                 new Comparison(
@@ -201,6 +216,11 @@ final class BenchCommand implements Callable<Integer> {
             checkRange("--sequences", 1, count, THREADS_MAX);
         }
         checkRange("--rows", 1, rows, 1_000_000);
+        if (keys && rows != 1) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    "--keys draws one value per call; omit --rows or --keys");
+        }
     }
 
     private static void checkRange(String option, int min, int value, int max) {

@@ -8,6 +8,7 @@ import io.nextval.server.cli.local.ClusterLayout;
 import io.nextval.server.cli.local.LocalCluster;
 import io.nextval.server.cli.local.ServerProcess;
 import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.cluster.bootstrap.SequencerGroups;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 
@@ -105,7 +106,12 @@ final class DemoCommand implements Callable<Integer> {
                                 + (nodes == 1 ? " server process in " : " server processes in ")
                                 + directory.path());
         try {
-            return LocalCluster.start(directory, nodes, port);
+            return LocalCluster.start(
+                    directory,
+                    nodes,
+                    port,
+                    SequencerGroups.optionsOnOneMachine(
+                            nodes, Runtime.getRuntime().availableProcessors()));
         } catch (IOException | RuntimeException e) {
             directory.deleteIfTemporary();
             throw e;

@@ -36,6 +36,7 @@ import io.nextval.wire.Frame;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
@@ -134,6 +135,8 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             draw(r.group(), r.count(), next, requestId, replies);
         } else if (request instanceof NextByName r) {
             nextByName(r, requestId, replies);
+        } else if (request instanceof NumberFor r) {
+            settle(statements.numberFor(r, replies.client()), requestId, replies);
         } else if (request instanceof SetValue r) {
             setValue(r, requestId, replies);
         } else if (request instanceof Reserve r) {

@@ -24,8 +24,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** A value is one key in every type and spelling, by PostgreSQL's driver and by ours. */
 @Timeout(120)
@@ -41,6 +46,8 @@ final class KeyTypesIT {
     private static final String TEXT = "?binaryTransfer=false&stringtype=unspecified";
     private static final String SIMPLE = "?preferQueryMode=simple";
     private static final String OURS = "ours";
+    private static final String SHARED = "SELECT number_for('shared', ?)";
+    private static final int KEYS = 20;
 
     @TempDir static Path directory;
     private PostgresNode node;
@@ -229,5 +236,61 @@ final class KeyTypesIT {
             }
             assertThat(numbers).isEqualTo(expected);
         }
+    }
+
+    /**
+     * The gateway pipelines the calls of concurrent sessions, and an error concerns only its own.
+     */
+    @Test
+    void concurrentSessionsGetTheNumbersOfTheirOwnKeys() throws Exception {
+        int sessions = 8;
+        try (Connection ours = connect(OURS);
+                Statement statement = ours.createStatement()) {
+            statement.execute("CREATE SEQUENCE shared");
+            ExecutorService threads = Executors.newFixedThreadPool(sessions);
+            Map<String, Long> numbers = new HashMap<>();
+            try {
+                List<Future<Map<String, Long>>> results = new ArrayList<>();
+                for (int i = 0; i < sessions; i++) {
+                    String prefix = "session " + i + ", key ";
+                    results.add(threads.submit(() -> drawKeys(prefix)));
+                }
+                for (Future<Map<String, Long>> result : results) {
+                    numbers.putAll(result.get());
+                }
+            } finally {
+                threads.shutdownNow();
+            }
+
+            assertThat(numbers.values())
+                    .hasSize(sessions * KEYS)
+                    .doesNotHaveDuplicates()
+                    .allMatch(number -> number <= (long) sessions * KEYS);
+            try (PreparedStatement ask = ours.prepareStatement(SHARED)) {
+                for (Map.Entry<String, Long> known : numbers.entrySet()) {
+                    ask.setString(1, known.getKey());
+                    assertThat(number(ask)).isEqualTo(known.getValue());
+                }
+            }
+        }
+    }
+
+    private Map<String, Long> drawKeys(String prefix) throws SQLException {
+        Map<String, Long> numbers = new HashMap<>();
+        try (Connection connection = connect(BINARY);
+                PreparedStatement ask = connection.prepareStatement(SHARED)) {
+            for (int i = 0; i < KEYS; i++) {
+                ask.setString(1, prefix + i);
+                numbers.put(prefix + i, number(ask));
+                ask.setString(1, "");
+                assertThatThrownBy(ask::executeQuery).hasMessageContaining("the key is empty");
+            }
+            // A key's number is not the session's current value.
+            try (Statement statement = connection.createStatement()) {
+                assertThatThrownBy(() -> statement.executeQuery("SELECT currval('shared')"))
+                        .hasMessageContaining("not yet defined");
+            }
+        }
+        return numbers;
     }
 }

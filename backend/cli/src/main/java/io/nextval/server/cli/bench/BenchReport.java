@@ -15,7 +15,7 @@ public final class BenchReport {
         this.out = out;
     }
 
-    public void printMachine(Machine machine, String url) {
+    public void printMachine(Machine machine, String url, int groups) {
         print(
                 "fsync of 4 KiB: %.3f ms (%s). Loopback round trip: %.3f ms. %d cores, Java %s.%n",
                 machine.fsyncNanos() / 1e6,
@@ -23,7 +23,7 @@ public final class BenchReport {
                 machine.roundTripNanos() / 1e6,
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version().feature());
-        out.println(url);
+        print("%s, %d sequencer group%s%n", url, groups, groups == 1 ? "" : "s");
         out.println();
     }
 
@@ -53,6 +53,9 @@ public final class BenchReport {
         for (Outcome outcome : outcomes) {
             printWindow(outcome, "warm", outcome.warm());
         }
+        for (Outcome outcome : outcomes) {
+            printUsage(outcome, rows);
+        }
         Outcome least = outcomes.get(0);
         for (int i = 0; i < outcomes.size(); i += databases) {
             Outcome own = outcomes.get(i);
@@ -65,6 +68,16 @@ public final class BenchReport {
                         least.sequences());
             }
             for (Outcome other : outcomes.subList(i + 1, i + databases)) {
+                if (other.database().usesKeys()) {
+                    print(
+                            "%7d  %9d  warm: %s has %.2f × the rate of %s%n",
+                            own.threads(),
+                            own.sequences(),
+                            other.database().name(),
+                            other.warm().rate() / own.warm().rate(),
+                            own.database().name());
+                    continue;
+                }
                 print(
                         "%7d  %9d  warm: %.2f × the rate of %s (first: %.2f ×)%n",
                         own.threads(),
@@ -97,6 +110,20 @@ public final class BenchReport {
                         ? ""
                         : ", " + verdict.strangers() + " that the sequence cannot have issued");
         return verdict.duplicates() == 0 && verdict.strangers() == 0;
+    }
+
+    private void printUsage(Outcome outcome, int rows) {
+        ClusterUsage usage = outcome.usage();
+        long values = outcome.warm().values();
+        if (usage.entries() > 0 && values > 0) {
+            print(
+                    "%7d  %9d  warm: %s has %.1f calls per log entry; CPU of the busiest node: %.1f µs per value%n",
+                    outcome.threads(),
+                    outcome.sequences(),
+                    outcome.database().name(),
+                    (double) values / rows / usage.entries(),
+                    usage.busiestNodeNanos() / 1e3 / values);
+        }
     }
 
     private void printWindow(Outcome outcome, String when, Window window) {

@@ -39,7 +39,12 @@ public final class Comparison {
 
     /** What one database did with a number of threads and of sequences. */
     public record Outcome(
-            Database database, int threads, int sequences, Window first, Window warm) {}
+            Database database,
+            int threads,
+            int sequences,
+            Window first,
+            Window warm,
+            ClusterUsage usage) {}
 
     /** How the values of all runs on one database looked, over all sequences. */
     public record Verdict(long values, long duplicates, long gaps, long strangers) {}
@@ -107,6 +112,7 @@ public final class Comparison {
         private final Workers workers;
         private Window first = Window.EMPTY;
         private Window warm = Window.EMPTY;
+        private ClusterUsage usage = ClusterUsage.NONE;
 
         Contestant(Database database, int threads, int count) throws SQLException {
             this.database = database;
@@ -141,11 +147,13 @@ public final class Comparison {
         }
 
         void takeTurn(long millis) throws SQLException, InterruptedException {
+            ClusterUsage before = database.usage().get();
             warm = warm.plus(workers.run(millis));
+            usage = usage.plus(before, database.usage().get());
         }
 
         Outcome outcome() {
-            return new Outcome(database, threads, sequences.size(), first, warm);
+            return new Outcome(database, threads, sequences.size(), first, warm, usage);
         }
 
         void close() throws SQLException {

@@ -39,7 +39,10 @@ public final class Workers implements AutoCloseable {
         this.checks = checks;
         try {
             for (int i = 0; i < threads; i++) {
-                Worker worker = new Worker(database.connections().open());
+                Worker worker =
+                        new Worker(
+                                database.connections().open(),
+                                database.usesKeys() ? "order-" + i + "-" : null);
                 workers.add(worker);
                 int first = i % sequences.size();
                 for (int s = first; s < sequences.size(); s += threads) {
@@ -89,15 +92,21 @@ public final class Workers implements AutoCloseable {
 
     private static final class Worker implements Runnable {
         private final Connection connection;
+
+        /** Null if the calls have no keys. */
+        private final @Nullable String keyPrefix;
+
         private final List<Draw> draws = new ArrayList<>();
         private final Histogram latencies = new Histogram(LATENCY_NANOS_MAX, LATENCY_DIGITS);
         private CountDownLatch start = new CountDownLatch(0);
+        private long keys;
         private long runNanos;
         private long values;
         private int next;
         private @Nullable SQLException failure;
 
-        Worker(Connection connection) {
+        Worker(Connection connection, @Nullable String keyPrefix) {
+            this.keyPrefix = keyPrefix;
             this.connection = connection;
         }
 
@@ -134,6 +143,9 @@ public final class Workers implements AutoCloseable {
         private void call() throws SQLException {
             Draw draw = draws.get(next);
             next = next + 1 < draws.size() ? next + 1 : 0;
+            if (keyPrefix != null) {
+                draw.statement.setString(1, keyPrefix + keys++);
+            }
             try (ResultSet rows = draw.statement.executeQuery()) {
                 while (rows.next()) {
                     draw.log.add(rows.getLong(1));

@@ -1,6 +1,5 @@
 package io.nextval.server.cli.local;
 
-import io.nextval.server.cluster.bootstrap.SequencerGroups;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.Setting;
 
@@ -57,15 +56,14 @@ public final class ServerProcess {
             ClusterLayout layout,
             ClusterLayout.Member member,
             Path directory,
-            @Nullable HostPort postgres)
+            @Nullable HostPort postgres,
+            List<String> moreJvmOptions)
             throws IOException {
         List<String> command = new ArrayList<>(IGNORE_CTRL_C);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions(layout.members().size()));
         command.addAll(ClassArchive.options());
-        command.addAll(
-                SequencerGroups.optionsOnOneMachine(
-                        layout.members().size(), Runtime.getRuntime().availableProcessors()));
+        command.addAll(moreJvmOptions);
         command.add("-D" + LaunchSettings.LOG_FILE_PROPERTY + "=" + LaunchSettings.LOG_RESOURCE);
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(LaunchSettings.MAIN_CLASS, "server"));

@@ -7,9 +7,8 @@ import java.util.List;
  *
  * <p>Each group has a log of its own, and each entry of one costs processor time on all nodes,
  * however few requests are in it. Groups are worth that where their leaders have processors of
- * their own. Where all nodes share few, as those of {@code demo} and {@code bench} may, there is
- * nothing to spread the load over, and callers of many sequences get twice as many numbers from
- * one.
+ * their own. Where all nodes share few, as those of {@code demo} may, there is nothing to spread
+ * the load over, and callers of many sequences get twice as many numbers from one.
  */
 public final class SequencerGroups {
     private static final int GROUPS_MIN = 3;

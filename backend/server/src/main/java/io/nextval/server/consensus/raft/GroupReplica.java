@@ -344,9 +344,7 @@ public final class GroupReplica implements AutoCloseable {
         return machine != null;
     }
 
-    /**
-     * The voters and learners by {@linkplain PeerIds peer id}; empty until the group exists here.
-     */
+    /** The voters and learners by {@linkplain PeerIds peer id}; empty until the group exists. */
     public GroupPeers peers() {
         RaftServer.Division d = division;
         return d == null ? GroupPeers.NONE : GroupPeers.of(d);
@@ -413,6 +411,10 @@ public final class GroupReplica implements AutoCloseable {
     /** The times at which entries were fsynced and committed. */
     LogTimes times() {
         return times;
+    }
+
+    boolean isBusy() {
+        return proposer.isBusy(System.nanoTime());
     }
 
     RaftGroupId groupId() {

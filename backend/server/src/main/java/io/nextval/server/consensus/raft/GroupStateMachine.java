@@ -4,6 +4,7 @@ import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.replication.LoadHint;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.replication.ReceivedConfiguration;
 import io.nextval.server.monitoring.instruments.EntryTimes;
@@ -58,7 +59,7 @@ import java.util.function.Function;
  * <p>{@link #state} is changed by Ratis' apply thread of this group only (and while it is stopped,
  * by the snapshot installation); other threads may read what {@link GroupState} publishes for them.
  */
-final class GroupStateMachine extends BaseStateMachine {
+final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
     private static final long SAVE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -497,5 +498,10 @@ final class GroupStateMachine extends BaseStateMachine {
                                 + RaftNode.rootMessage(cause)
                                 + "); free space or repair the disk, then restart this node",
                         cause));
+    }
+
+    @Override
+    public boolean isBusy() {
+        return replica.isBusy();
     }
 }

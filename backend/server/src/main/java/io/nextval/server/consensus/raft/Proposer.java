@@ -48,6 +48,11 @@ final class Proposer implements AutoCloseable {
 
     private static final int BATCH_BYTES_MAX = BATCH_COMMANDS_MAX * LargeProposals.USUAL_BYTES;
 
+    /** An entry with this many requests marks the group as busy for {@link #BUSY_NANOS}. */
+    static final int BUSY_REQUESTS_MIN = 4;
+
+    static final long BUSY_NANOS = 25_000_000;
+
     /** Hands an encoded entry to the log. May block; must settle the batch if it cannot. */
     interface Log {
         void append(byte[] entry, PendingBatch batch);
@@ -63,6 +68,7 @@ final class Proposer implements AutoCloseable {
     private volatile boolean leading;
     private volatile boolean closed;
     private volatile boolean stamps;
+    private volatile long busyUntilNanos = System.nanoTime();
 
     /** {@code turns} runs one task after the other, like an event loop. */
     Proposer(Executor turns, Log log) {
@@ -90,6 +96,11 @@ final class Proposer implements AutoCloseable {
 
     boolean leading() {
         return leading;
+    }
+
+    /** Whether many requests have shared an entry shortly before this time. */
+    boolean isBusy(long nowNanos) {
+        return busyUntilNanos - nowNanos > 0;
     }
 
     int waiting() {
@@ -163,6 +174,9 @@ final class Proposer implements AutoCloseable {
         }
         waitingCount.addAndGet(-proposals.size());
         inFlight.incrementAndGet();
+        if (proposals.size() >= BUSY_REQUESTS_MIN) {
+            busyUntilNanos = System.nanoTime() + BUSY_NANOS;
+        }
         PendingBatch batch = new PendingBatch(this, proposals);
         long wallMillis = stamps ? Batch.stamp(System.currentTimeMillis()) : 0;
         log.append(BatchCodec.encode(new Batch(clock.millis(), wallMillis, commands)), batch);

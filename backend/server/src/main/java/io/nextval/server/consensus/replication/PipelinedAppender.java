@@ -59,6 +59,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p><b>Commit index.</b> It travels with the next entries. If there are none for {@link
  * #COMMIT_PUSH_MILLIS} it is sent alone, so that a follower applies what is committed soon, and
  * under load nothing is sent twice for it.
+ *
+ * <p><b>A busy group.</b> When several groups share the processors, each group's entries are
+ * several milliseconds apart, and both delays would expire after nearly every entry. So they are
+ * {@link #BUSY_DELAY_MILLIS} while many callers share the entries. That delays only what a follower
+ * applies, and with it a linearizable read on that follower.
  */
 final class PipelinedAppender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(PipelinedAppender.class);
@@ -73,6 +78,9 @@ final class PipelinedAppender extends LogAppenderBase {
 
     /** How long entries wait for more on their way to a spare follower. */
     private static final long SPARE_MICROS_MAX = Long.getLong("nextval.raft.spareMicros", 4_000);
+
+    /** Replaces both delays above while the group {@linkplain LoadHint#isBusy is busy}. */
+    private static final long BUSY_DELAY_MILLIS = 25;
 
     /** So many entries go to a spare follower without waiting for more. */
     private static final int SPARE_ENTRIES_MAX = 64;
@@ -186,7 +194,7 @@ final class PipelinedAppender extends LogAppenderBase {
             heldSinceNanos = now;
         }
         long heldMicros = TimeUnit.NANOSECONDS.toMicros(now - heldSinceNanos);
-        long leftMicros = SPARE_MICROS_MAX - heldMicros;
+        long leftMicros = (isBusy() ? BUSY_DELAY_MILLIS * 1_000 : SPARE_MICROS_MAX) - heldMicros;
         long lacking = getRaftLog().getNextIndex() - getFollower().getNextIndex();
         if (leftMicros <= 0 || lacking >= SPARE_ENTRIES_MAX) {
             return false;
@@ -218,8 +226,16 @@ final class PipelinedAppender extends LogAppenderBase {
             var unused =
                     connection
                             .loop()
-                            .schedule(this::checkCommit, COMMIT_PUSH_MILLIS, TimeUnit.MILLISECONDS);
+                            .schedule(this::checkCommit, commitPushMillis(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    private long commitPushMillis() {
+        return isBusy() ? BUSY_DELAY_MILLIS : COMMIT_PUSH_MILLIS;
+    }
+
+    private boolean isBusy() {
+        return getServer().getStateMachine() instanceof LoadHint load && load.isBusy();
     }
 
     private void checkCommit() {
@@ -230,7 +246,7 @@ final class PipelinedAppender extends LogAppenderBase {
         long committed = getRaftLog().getLastCommittedIndex();
         boolean open = committed < getRaftLog().getNextIndex() - 1;
         boolean untold = getFollower().getCommitIndex() < committed;
-        boolean quiet = getFollower().getLastRpcSendTime().elapsedTimeMs() >= COMMIT_PUSH_MILLIS;
+        boolean quiet = getFollower().getLastRpcSendTime().elapsedTimeMs() >= commitPushMillis();
         try {
             if (untold && quiet && !hasAppendEntries() && connection.worthTrying()) {
                 send(true);

@@ -12,6 +12,7 @@ import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.Register;
@@ -143,7 +144,8 @@ final class ClientCall implements Replies {
             return CallKind.SETVAL;
         } else if (request instanceof Compile
                 || request instanceof Prepare
-                || request instanceof Execute) {
+                || request instanceof Execute
+                || request instanceof NumberFor) {
             return CallKind.SQL;
         }
         return request instanceof Register ? CallKind.REGISTER : CallKind.OTHER;

@@ -10,6 +10,7 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.SetValue;
@@ -94,6 +95,9 @@ record SlowCall(
         } else if (request instanceof Reserve block) {
             line.append("block of ").append(block.count()).append(" numbers of sequence ");
             LogText.append(line, block.schema() + '.' + block.name(), 2 * NAME_CHARS);
+        } else if (request instanceof NumberFor number) {
+            line.append("number_for of sequence ");
+            LogText.append(line, number.schema() + '.' + number.name(), 2 * NAME_CHARS);
         } else if (request instanceof SetValue set) {
             line.append("SETVAL of sequence ");
             LogText.append(line, set.schema() + '.' + set.name(), 2 * NAME_CHARS);

@@ -4,8 +4,12 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.FrameType;
 import io.nextval.wire.Granted;
+import io.nextval.wire.NumberFor;
+import io.nextval.wire.Program;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
+import io.nextval.wire.program.ColumnSource;
+import io.nextval.wire.program.ProgramColumn;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +23,7 @@ import java.util.List;
 /**
  * Adapts frames to older protocol versions. Version 1 has fewer frames and value types, and gets
  * the newer types as strings. Versions 1 and 2 have no blocks, and get their values as grants.
- * Versions 1 to 4 have no time zone. Stateless.
+ * Versions 1 to 4 have no time zone and no NumberFor. Stateless.
  */
 final class VersionAdapter {
     /** The first version with compiled plans, SetValue and all value types. */
@@ -38,6 +42,9 @@ final class VersionAdapter {
         if (request instanceof Execute execute && execute.hasTimeZone()) {
             return version >= Execute.TIME_ZONE_VERSION;
         }
+        if (request instanceof NumberFor) {
+            return version >= NumberFor.VERSION;
+        }
         if (version >= LOGIN) {
             return true;
         }
@@ -50,6 +57,9 @@ final class VersionAdapter {
             return new Granted(
                     block.sequenceId(), block.first(), block.count(), block.increment(), null);
         }
+        if (version < NumberFor.VERSION && reply instanceof Program program) {
+            return withoutKeySource(program);
+        }
         if (version < PROGRAMS && reply instanceof Result result) {
             List<List<@Nullable Object>> rows = new ArrayList<>(result.rows().size());
             for (List<@Nullable Object> row : result.rows()) {
@@ -58,6 +68,28 @@ final class VersionAdapter {
             return new Result(result.columns(), rows, result.updateCount(), result.notices());
         }
         return reply;
+    }
+
+    private static Program withoutKeySource(Program program) {
+        List<ProgramColumn> columns = new ArrayList<>();
+        for (ProgramColumn column : program.columns()) {
+            columns.add(
+                    column.source() instanceof ColumnSource.NumberOfKey
+                            ? new ProgramColumn(
+                                    column.label(), column.typeName(), new ColumnSource.Opaque())
+                            : column);
+        }
+        return new Program(
+                program.kind(),
+                program.tag(),
+                program.slot(),
+                program.parameterTypes(),
+                program.nameParameters(),
+                columns,
+                program.sequences(),
+                program.rows(),
+                program.actions(),
+                program.notices());
     }
 
     private static List<@Nullable Object> texts(List<@Nullable Object> row) {

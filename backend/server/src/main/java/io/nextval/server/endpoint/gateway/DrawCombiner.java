@@ -45,29 +45,32 @@ final class DrawCombiner {
     /** A delay ends after this many pauses in total. */
     private static final int PAUSES_MAX = 40;
 
+    /** Draws with keys have a queue of their own, and are pipelined by {@link KeyDraws}. */
+    private record Lane(SequenceHandle sequence, boolean keys) {}
+
     private final Executor threads;
-    private final Map<SequenceHandle, List<PendingDraw>> queues = new HashMap<>();
+    private final Map<Lane, List<PendingDraw>> queues = new HashMap<>();
 
     DrawCombiner(Executor threads) {
         this.threads = threads;
     }
 
     void add(PendingDraw draw) {
-        SequenceHandle sequence = draw.sequence();
+        Lane lane = new Lane(draw.sequence(), draw.hasKey());
         synchronized (queues) {
-            List<PendingDraw> queue = queues.get(sequence);
+            List<PendingDraw> queue = queues.get(lane);
             if (queue != null) {
                 queue.add(draw);
                 return;
             }
-            queues.put(sequence, new ArrayList<>());
+            queues.put(lane, new ArrayList<>());
         }
         try {
-            threads.execute(() -> drawAll(sequence, List.of(draw)));
+            threads.execute(() -> drawAll(lane, List.of(draw)));
         } catch (RejectedExecutionException e) {
             List<PendingDraw> all = new ArrayList<>(List.of(draw));
             synchronized (queues) {
-                List<PendingDraw> queue = queues.remove(sequence);
+                List<PendingDraw> queue = queues.remove(lane);
                 if (queue != null) {
                     all.addAll(queue);
                 }
@@ -76,26 +79,32 @@ final class DrawCombiner {
         }
     }
 
-    private void drawAll(SequenceHandle sequence, List<PendingDraw> first) {
+    private void drawAll(Lane lane, List<PendingDraw> first) {
         List<PendingDraw> waiting = first;
         BatchDelayPolicy delayPolicy = new BatchDelayPolicy();
         while (waiting != null) {
             try {
-                draw(sequence, waiting);
+                if (lane.keys()) {
+                    KeyDraws.draw(
+                            waiting.stream().filter(draw -> !draw.isOver()).toList(),
+                            TIMEOUT_NANOS_MIN);
+                } else {
+                    draw(lane.sequence(), waiting);
+                }
             } catch (RuntimeException | Error e) {
                 fail(
                         waiting,
                         new ClientException(
                                 SqlState.INTERNAL_ERROR, Retry.UNKNOWN, "internal error: " + e));
             }
-            delayForMoreDraws(sequence, waiting.size(), delayPolicy);
+            delayForMoreDraws(lane, waiting.size(), delayPolicy);
             synchronized (queues) {
-                waiting = queues.get(sequence);
+                waiting = queues.get(lane);
                 if (waiting == null || waiting.isEmpty()) {
-                    queues.remove(sequence);
+                    queues.remove(lane);
                     waiting = null;
                 } else {
-                    queues.put(sequence, new ArrayList<>());
+                    queues.put(lane, new ArrayList<>());
                 }
             }
         }
@@ -105,9 +114,8 @@ final class DrawCombiner {
      * Waits briefly for the {@code served} sessions of the last batch to draw again, if the policy
      * allows a delay.
      */
-    private void delayForMoreDraws(
-            SequenceHandle sequence, int served, BatchDelayPolicy delayPolicy) {
-        int before = queued(sequence);
+    private void delayForMoreDraws(Lane lane, int served, BatchDelayPolicy delayPolicy) {
+        int before = queued(lane);
         int expected = served + before;
         if (!delayPolicy.shouldDelay(expected)) {
             return;
@@ -116,7 +124,7 @@ final class DrawCombiner {
         int idlePauses = 0;
         for (int i = 0; seen < expected && i < PAUSES_MAX; i++) {
             LockSupport.parkNanos(this, PAUSE_NANOS);
-            int now = queued(sequence);
+            int now = queued(lane);
             idlePauses = now == seen ? idlePauses + 1 : 0;
             seen = now;
             if (idlePauses == IDLE_PAUSES_MAX) {
@@ -126,9 +134,9 @@ final class DrawCombiner {
         delayPolicy.recordDelay(expected, before, seen);
     }
 
-    private int queued(SequenceHandle sequence) {
+    private int queued(Lane lane) {
         synchronized (queues) {
-            List<PendingDraw> queue = queues.get(sequence);
+            List<PendingDraw> queue = queues.get(lane);
             return queue == null ? 0 : queue.size();
         }
     }

@@ -1,10 +1,20 @@
 package io.nextval.server.endpoint.gateway;
 
+import io.nextval.client.Client;
 import io.nextval.client.ClientException;
+import io.nextval.client.Deadline;
+import io.nextval.client.KeyCall;
+import io.nextval.client.PreparedProgram;
 import io.nextval.client.SequenceHandle;
 import io.nextval.sql.SqlState;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Retry;
 
+import org.jspecify.annotations.Nullable;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -14,14 +24,25 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class PendingDraw {
     private final SequenceHandle sequence;
+    private final @Nullable KeyStatement statement;
     private final Callback callback;
     private final long endNanos;
     private final AtomicBoolean over = new AtomicBoolean();
 
+    /**
+     * An execution of {@code number_for} that has a {@linkplain PreparedProgram#plainKey plain
+     * key}.
+     */
+    public record KeyStatement(
+            Client client,
+            PreparedProgram program,
+            List<@Nullable Object> parameters,
+            ZoneId zone) {}
+
     /** Receives the result on any thread, and must not block. */
     public interface Callback {
-        /** Receives the number. */
-        void take(long value);
+        /** Receives the number. Only the number of a key can have warnings. */
+        void take(long value, List<Notice> warnings);
 
         /** Reports that the draw failed or that its outcome is unknown. */
         void fail(ClientException failure);
@@ -30,9 +51,15 @@ public final class PendingDraw {
     /**
      * Creates a request for {@link Gateway#draw}.
      *
+     * @param statement null for {@code nextval}
      * @param millis how long to retry
      */
-    public PendingDraw(SequenceHandle sequence, long millis, Callback callback) {
+    public PendingDraw(
+            SequenceHandle sequence,
+            @Nullable KeyStatement statement,
+            long millis,
+            Callback callback) {
+        this.statement = statement;
         this.sequence = sequence;
         this.callback = callback;
         this.endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -40,6 +67,15 @@ public final class PendingDraw {
 
     SequenceHandle sequence() {
         return sequence;
+    }
+
+    boolean hasKey() {
+        return statement != null;
+    }
+
+    KeyCall keyCall(Deadline deadline) throws ClientException {
+        KeyStatement keyed = Objects.requireNonNull(statement);
+        return keyed.client().keyCall(keyed.program(), keyed.parameters(), keyed.zone(), deadline);
     }
 
     long leftNanos() {
@@ -51,8 +87,12 @@ public final class PendingDraw {
     }
 
     void complete(long value) {
+        complete(value, List.of());
+    }
+
+    void complete(long value, List<Notice> warnings) {
         if (over.compareAndSet(false, true)) {
-            callback.take(value);
+            callback.take(value, warnings);
         }
     }
 

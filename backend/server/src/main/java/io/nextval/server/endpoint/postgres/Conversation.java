@@ -3,7 +3,7 @@ package io.nextval.server.endpoint.postgres;
 import io.netty.channel.Channel;
 import io.nextval.client.ClientException;
 import io.nextval.client.PreparedProgram;
-import io.nextval.client.SequenceHandle;
+import io.nextval.jdbc.connection.NamePositions;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
@@ -11,6 +11,7 @@ import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.gateway.Gateway;
 import io.nextval.server.endpoint.gateway.PendingDraw;
 import io.nextval.sql.SqlState;
+import io.nextval.wire.Notice;
 import io.nextval.wire.program.SessionAction;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -210,26 +212,47 @@ final class Conversation {
                                                         : () -> fail(problem)));
     }
 
-    /** Gives the turn to a draw of one number, which needs no thread. */
-    void draw(SequenceHandle sequence, Next<Long> next) {
+    /** Gives the turn to a draw of one number, with or without a key, which needs no thread. */
+    void draw(PreparedProgram program, List<@Nullable Object> parameters, Next<Long> next)
+            throws SQLException {
+        PendingDraw.KeyStatement keyed =
+                program.isNumberOfKey()
+                        ? new PendingDraw.KeyStatement(
+                                connection.client(), program, parameters, session.zone())
+                        : null;
         PendingDraw draw =
                 new PendingDraw(
-                        sequence,
+                        program.sequences().get(0),
+                        keyed,
                         StartupHandshake.STATEMENT_MILLIS,
                         new PendingDraw.Callback() {
                             @Override
-                            public void take(long value) {
-                                resume(() -> next.accept(value));
+                            public void take(long value, List<Notice> warnings) {
+                                resume(
+                                        () -> {
+                                            warn(warnings);
+                                            next.accept(value);
+                                        });
                             }
 
                             @Override
                             public void fail(ClientException failure) {
-                                resume(() -> Conversation.this.fail(Errors.of(failure)));
+                                ClientException placed =
+                                        keyed == null
+                                                ? failure
+                                                : NamePositions.placed(failure, program);
+                                resume(() -> Conversation.this.fail(Errors.of(placed)));
                             }
                         });
         busy = true;
         drawing = draw;
         gateway.draw(draw);
+    }
+
+    private void warn(List<Notice> warnings) {
+        for (Notice warning : warnings) {
+            BackendWriter.noticeResponse(output.buffer(), warning.sqlState(), warning.message());
+        }
     }
 
     /** Goes on in a later task of the event loop, so that a long text does not fill the stack. */

@@ -289,7 +289,8 @@ final class QueryFlow {
                 BackendWriter.rowDescription(output.buffer(), single.columns(), TEXT);
             }
             conversation.draw(
-                    single.sequences().get(0),
+                    single,
+                    portal.values,
                     value -> {
                         drew(portal, single, value, rowsMax == 1);
                         next.run();
@@ -383,7 +384,8 @@ final class QueryFlow {
             program = known(text, portal.names(program.program().nameParameters()));
         }
         return program != null
-                        && program.shape() == PreparedProgram.Shape.ONE_VALUE
+                        && (program.shape() == PreparedProgram.Shape.ONE_VALUE
+                                || program.plainKey(portal.values) != null)
                         && program.program().notices().isEmpty()
                 ? program
                 : null;
@@ -392,7 +394,9 @@ final class QueryFlow {
     /** At its row limit a portal is suspended, even if no row is left. */
     private void drew(Portal portal, PreparedProgram program, long value, boolean atLimit)
             throws SQLException {
-        session.numbers().drew(program, value);
+        if (!program.isNumberOfKey()) {
+            session.numbers().drew(program, value);
+        }
         portal.completed = true;
         ByteBuf out = output.buffer();
 

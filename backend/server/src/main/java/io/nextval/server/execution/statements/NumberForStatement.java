@@ -24,6 +24,7 @@ import io.nextval.sql.statement.SelectItem;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Execute;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
@@ -117,8 +118,27 @@ final class NumberForStatement {
                 slot,
                 types,
                 List.of(),
-                List.of(new ProgramColumn(item.label(), type, new ColumnSource.Opaque())),
+                List.of(new ProgramColumn(item.label(), type, source(select, number))),
                 List.of(new SequenceRef(schema, name.name(), slot)));
+    }
+
+    /** Tells the driver where the key is if a {@link NumberFor} frame can replace the statement. */
+    private static ColumnSource source(Select select, Expression.NumberFor number) {
+        if (select.items().get(0).expression() instanceof Expression.NumberFor
+                && !(select.rows() instanceof LimitedRow)) {
+            Expression key =
+                    number.key() instanceof Expression.Cast cast && cast.typeName().equals("text")
+                            ? cast.operand()
+                            : number.key();
+            if (key instanceof Expression.Parameter parameter) {
+                return new ColumnSource.NumberOfKey(
+                        0, new ColumnSource.Argument(parameter.index()));
+            } else if (key instanceof Expression.Literal literal
+                    && (literal.value() instanceof String || literal.value() instanceof Long)) {
+                return new ColumnSource.NumberOfKey(0, new ColumnSource.Constant(literal.value()));
+            }
+        }
+        return new ColumnSource.Opaque();
     }
 
     private static Program program(
@@ -170,6 +190,36 @@ final class NumberForStatement {
                     new StatementRouter.Proposed(
                             group, command, AnswerMessages.of(name, request.schema())),
                     KeyColumn.of(select, arguments)::on);
+        } catch (CommandFormatException e) {
+            return new StatementRouter.Answered(
+                    FailureFrames.of(
+                            SqlState.INVALID_PARAMETER_VALUE, String.valueOf(e.getMessage())));
+        } catch (SqlException e) {
+            return new StatementRouter.Answered(FailureFrames.of(e));
+        }
+    }
+
+    /** Executes a frame. The driver has chosen the group, and follows MOVED itself. */
+    StatementRouter.Outcome execute(NumberFor request, ClientInfo client) {
+        try {
+            Actor actor = actors.of(client.sessionUser());
+            Command command =
+                    new NumberForCommand(
+                            actor.userId(),
+                            actor.superuser(),
+                            request.schema(),
+                            request.name(),
+                            request.key(),
+                            isFull());
+            return new StatementRouter.Shown(
+                    new StatementRouter.Proposed(request.group(), command, AnswerMessages.NONE),
+                    replies ->
+                            new ObservedReplies(
+                                    replies,
+                                    frame ->
+                                            frame instanceof Redirect
+                                                    ? frame
+                                                    : KeyColumn.retriable(frame)));
         } catch (CommandFormatException e) {
             return new StatementRouter.Answered(
                     FailureFrames.of(

@@ -40,6 +40,7 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Notice;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
@@ -277,6 +278,11 @@ public final class StatementRouter implements AutoCloseable {
                         && reading.folded() == null
                 ? keys.execute(select, number, request, client)
                 : null;
+    }
+
+    /** Returns the log command for the number of a key. Called on event loops. */
+    public Outcome numberFor(NumberFor request, ClientInfo client) {
+        return keys.execute(request, client);
     }
 
     private Outcome each(Execute request, ClientInfo client) {

@@ -201,4 +201,25 @@ class ProposerTest {
         entry();
         assertThat(offer().outcomes).isEmpty();
     }
+
+    @Test
+    void isBusyOnlyShortlyAfterManyRequestsSharedAnEntry() throws InterruptedException {
+        proposer.lead(0);
+        long start = System.nanoTime();
+        List<Entry> inFlight = new ArrayList<>();
+        for (int i = 0; i < Proposer.IN_FLIGHT_MAX; i++) {
+            offer();
+            inFlight.add(entry());
+        }
+        assertThat(proposer.isBusy(start)).isFalse();
+
+        for (int i = 0; i < Proposer.BUSY_REQUESTS_MIN; i++) {
+            offer();
+        }
+        inFlight.get(0).batch().applied(answers(1, 1));
+        entry();
+
+        assertThat(proposer.isBusy(start)).isTrue();
+        assertThat(proposer.isBusy(System.nanoTime() + Proposer.BUSY_NANOS)).isFalse();
+    }
 }

@@ -6,14 +6,21 @@ import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
+import io.nextval.wire.NumberFor;
 import io.nextval.wire.Ping;
+import io.nextval.wire.Program;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
 import io.nextval.wire.SaslInitial;
 import io.nextval.wire.SaslResponse;
+import io.nextval.wire.SequenceRef;
 import io.nextval.wire.SetValue;
 import io.nextval.wire.Ticket;
+import io.nextval.wire.program.ColumnSource;
+import io.nextval.wire.program.ProgramColumn;
+import io.nextval.wire.program.ProgramKind;
+import io.nextval.wire.program.RowSource;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,5 +98,31 @@ class VersionAdapterTest {
         assertThat(VersionAdapter.supports(4, zoned)).isFalse();
         assertThat(VersionAdapter.supports(4, zoned.forVersion(4))).isTrue();
         assertThat(VersionAdapter.supports(5, zoned)).isTrue();
+    }
+
+    @Test
+    void hidesNumberForFromOlderClients() {
+        NumberFor request = new NumberFor(1, "s", "a", "key");
+        assertThat(VersionAdapter.supports(4, request)).isFalse();
+        assertThat(VersionAdapter.supports(5, request)).isTrue();
+
+        Program program = keyProgram(new ColumnSource.NumberOfKey(0, new ColumnSource.Argument(1)));
+        assertThat(VersionAdapter.downgrade(4, program))
+                .isEqualTo(keyProgram(new ColumnSource.Opaque()));
+        assertThat(VersionAdapter.downgrade(5, program)).isSameAs(program);
+    }
+
+    private static Program keyProgram(ColumnSource source) {
+        return new Program(
+                ProgramKind.QUERY,
+                "SELECT",
+                7,
+                List.of("text"),
+                List.of(),
+                List.of(new ProgramColumn("number_for", "int8", source)),
+                List.of(new SequenceRef("s", "a", 7)),
+                RowSource.SINGLE,
+                List.of(),
+                List.of());
     }
 }

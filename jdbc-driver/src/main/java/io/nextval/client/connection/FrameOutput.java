@@ -1,0 +1,198 @@
+package io.nextval.client.connection;
+
+import io.nextval.client.ClientLimits;
+import io.nextval.client.Deadline;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The sending side of a {@link Link}. It writes the draws of concurrent callers with one system
+ * call, so that they reach the node together and share a log entry. Thread-safe.
+ *
+ * <p>Each request keeps its own frame, request id and reply. A request that is refused, redirected
+ * or never answered therefore delays no other.
+ *
+ * <p><b>Invariant:</b> a queued frame has a thread that will write it. That is the thread that
+ * queued it, or the one that is {@code gathering}, or the one that holds {@code writing}. The last
+ * two look at the queue after they have given up their role, and the first looks at the roles after
+ * it has queued, so one of them sees the other. Every write empties the queue first, which keeps
+ * the frames of one thread in order.
+ */
+final class FrameOutput {
+    /** A frame of this size is never queued, and a write of this size may block. */
+    private static final int LARGE_BYTES = 4 * 1024;
+
+    private static final int LARGE_WRITE_MILLIS_MAX = 5_000;
+
+    /** Gathering ends when no frame has arrived for this long. */
+    private static final long GAP_NANOS = 50_000;
+
+    private static final long GATHER_NANOS_MAX = 1_000_000;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Queued(Exchange exchange, byte[] frame) {}
+
+    private final Link link;
+    private final OutputStream out;
+    private final ReentrantLock writing = new ReentrantLock();
+    private final AtomicBoolean gathering = new AtomicBoolean();
+    private final ConcurrentLinkedQueue<Queued> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger queued = new AtomicInteger();
+
+    /** Guarded by {@code writing}. Always less than a large write. */
+    private final byte[] buffer = new byte[LARGE_BYTES - 1];
+
+    /** Whether a large write is in progress. */
+    private volatile boolean mayBlock;
+
+    FrameOutput(Link link, OutputStream out) {
+        this.link = link;
+        this.out = out;
+    }
+
+    /**
+     * Queues a frame; the caller must then call {@link #gather} or {@link #flush}. Returns false if
+     * the frame is large, the queue is full, or a large write is in progress: a caller that times
+     * out behind that write should learn that nothing was sent.
+     */
+    boolean offer(Exchange exchange, byte[] frame) {
+        if (frame.length >= LARGE_BYTES || mayBlock || queued.get() >= ClientLimits.EXCHANGES_MAX) {
+            return false;
+        }
+        queued.incrementAndGet();
+        queue.add(new Queued(exchange, frame));
+        return true;
+    }
+
+    /**
+     * Lets other callers queue their frames while they keep arriving, then writes all of them.
+     * Returns at once if another thread is doing that. Yields instead of parking, because the delay
+     * is too short for a timer, and the other callers may need this processor.
+     */
+    @SuppressWarnings("ThreadPriorityCheck")
+    void gather() {
+        if (!gathering.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            long start = System.nanoTime();
+            long lastArrival = start;
+            int seen = queued.get();
+            for (long now = start;
+                    now - lastArrival < GAP_NANOS && now - start < GATHER_NANOS_MAX; ) {
+                Thread.yield();
+
+                now = System.nanoTime();
+                int count = queued.get();
+                if (count != seen) {
+                    seen = count;
+                    lastArrival = now;
+                }
+            }
+        } finally {
+            gathering.set(false);
+        }
+        flush();
+    }
+
+    /** Writes the queued frames, or leaves them to the thread that is gathering or writing. */
+    void flush() {
+        while (!queue.isEmpty() && !gathering.get() && writing.tryLock()) {
+            try {
+                writeQueued();
+            } catch (IOException e) {
+                link.close(e);
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+
+    /**
+     * Writes a frame after those that are queued. Returns false if no byte of it was written,
+     * because the link takes no requests or another thread was writing until the deadline.
+     *
+     * @param deadline null to not wait for another thread
+     */
+    boolean write(byte[] frame, @Nullable Deadline deadline) {
+        return write(frame, deadline, false);
+    }
+
+    /** Writes a ping unless another thread is writing; also on a link that takes no requests. */
+    void ping(byte[] frame) {
+        boolean unused = write(frame, null, true);
+    }
+
+    private boolean write(byte[] frame, @Nullable Deadline deadline, boolean evenIfRetired) {
+        if (!writing.tryLock() && (deadline == null || !Locks.tryLock(writing, deadline))) {
+            return false;
+        }
+        boolean sent = false;
+        try {
+            writeQueued();
+            if (evenIfRetired || link.isOpen()) {
+                sent = true;
+                writeGuarded(frame);
+            }
+        } catch (IOException e) {
+            link.close(e);
+        } finally {
+            writing.unlock();
+            flush();
+        }
+        return sent;
+    }
+
+    /** Skips the frames of exchanges that were abandoned or lost while they were queued. */
+    private void writeQueued() throws IOException {
+        int length = 0;
+        for (Queued next = queue.poll(); next != null; next = queue.poll()) {
+            queued.decrementAndGet();
+            if (link.isInFlight(next.exchange())) {
+                byte[] frame = next.frame();
+                if (length + frame.length > buffer.length) {
+                    out.write(buffer, 0, length);
+                    length = 0;
+                }
+                System.arraycopy(frame, 0, buffer, length, frame.length);
+                length += frame.length;
+            }
+        }
+        if (length > 0) {
+            out.write(buffer, 0, length);
+        }
+    }
+
+    /**
+     * Small frames fit into the system's buffers even if the server does not read. A large one may
+     * block, and with it all other writers, so a timer closes the link if it takes too long.
+     */
+    private void writeGuarded(byte[] frame) throws IOException {
+        if (frame.length < LARGE_BYTES) {
+            out.write(frame);
+            return;
+        }
+        Future<?> guard =
+                Threads.later(
+                        LARGE_WRITE_MILLIS_MAX,
+                        () ->
+                                link.close(
+                                        new IOException(
+                                                "write timed out: the server is not reading")));
+        mayBlock = true;
+        try {
+            out.write(frame);
+        } finally {
+            mayBlock = false;
+            boolean unused = guard.cancel(false);
+        }
+    }
+}
