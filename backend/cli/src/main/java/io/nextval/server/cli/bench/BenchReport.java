@@ -79,12 +79,17 @@ public final class BenchReport {
                     continue;
                 }
                 print(
-                        "%7d  %9d  warm: %.2f × the rate of %s (first: %.2f ×)%n",
+                        "%7d  %9d  warm: %.2f × the rate of %s%s%n",
                         own.threads(),
                         own.sequences(),
                         own.warm().rate() / other.warm().rate(),
                         other.database().name(),
-                        own.first().rate() / other.first().rate());
+                        own.first().nanos() == 0
+                                ? ""
+                                : String.format(
+                                        Locale.ROOT,
+                                        " (first: %.2f ×)",
+                                        own.first().rate() / other.first().rate()));
             }
         }
         if (least.threads() == 1 && rows == 1) {
