@@ -177,10 +177,7 @@ final class WireProposal implements Proposal {
         } else if (answer instanceof Answer.Rejected r) {
             return failure(r);
         } else if (answer instanceof Answer.Moved) {
-            // For a call with a key, this node chose the group, and chooses again at the retry.
-            return command instanceof Command.Ticketed
-                    ? new Redirect(RedirectReason.MOVED, replica.group(), "")
-                    : notReady();
+            return new Redirect(RedirectReason.MOVED, replica.group(), "");
         } else if (answer instanceof Answer.Busy) {
             return notReady();
         } else if (answer instanceof Answer.Expired) {
