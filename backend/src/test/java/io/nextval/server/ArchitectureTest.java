@@ -5,6 +5,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -127,7 +128,7 @@ final class ArchitectureTest {
         slices().matching(SERVER + component + ".(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
-    /** The tables of the state are public only for each other. */
+    /** The tables of the state are public only for each other; recovery has one class for them. */
     @Test
     void onlyTheStateUsesItsTables() {
         noClasses()
@@ -136,17 +137,21 @@ final class ArchitectureTest {
                 .and()
                 .resideOutsideOfPackage(SERVER + "state..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        packages(
-                                List.of(
-                                        "state.access",
-                                        "state.accounts",
-                                        "state.catalog",
-                                        "state.clients",
-                                        "state.collection",
-                                        "state.keys",
-                                        "state.sequences")))
+                .dependOnClassesThat(
+                        JavaClass.Predicates.resideInAnyPackage(
+                                        packages(
+                                                List.of(
+                                                        "state.access",
+                                                        "state.accounts",
+                                                        "state.catalog",
+                                                        "state.clients",
+                                                        "state.collection",
+                                                        "state.keys",
+                                                        "state.sequences")))
+                                .and(
+                                        DescribedPredicate.not(
+                                                JavaClass.Predicates.simpleName(
+                                                        "OfflineTransfers"))))
                 .check(CLASSES);
     }
 

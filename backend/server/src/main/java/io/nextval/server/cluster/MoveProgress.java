@@ -4,8 +4,8 @@ import io.nextval.server.command.Task;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.SlotRuns;
-import io.nextval.server.state.catalog.Placement;
 import io.nextval.server.state.view.MoveInfo;
+import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.wire.SlotRun;
 
@@ -40,7 +40,7 @@ public record MoveProgress(
 
     /** Any thread; only the applying thread gets all parts as of one log entry. */
     public static MoveProgress of(GroupState catalog) {
-        Placement placement = catalog.placement();
+        PlacementInfo placement = catalog.placement();
         return new MoveProgress(
                 placement.slots(),
                 placement.wantedGroups(),

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.execution.LiveNode;
-import io.nextval.server.state.catalog.Placement;
+import io.nextval.server.state.view.PlacementInfo;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +72,7 @@ class ClusterStatementsIT {
 
     @Test
     void explainsAndSetsTheNumberOfGroups() throws SQLException {
-        Placement placement = node.view().replicas().get(0).state().placement();
+        PlacementInfo placement = node.view().replicas().get(0).state().placement();
         assertThat(lines("EXPLAIN ALTER CLUSTER SET GROUPS 2"))
                 .containsExactly(
                         "Groups with slots: 2, fixed",

@@ -8,7 +8,6 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.Replicas;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.catalog.Catalog;
-import io.nextval.server.state.catalog.Placement;
 import io.nextval.server.state.clients.ClientRecord;
 import io.nextval.server.state.clients.ClientRefusals;
 import io.nextval.server.state.clients.ClientTable;
@@ -30,10 +29,12 @@ import io.nextval.server.state.view.CounterReader;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
 import io.nextval.server.state.view.TaskInfo;
+import io.nextval.server.state.view.TransferExport;
 import io.nextval.server.state.view.UserInfo;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
@@ -277,7 +278,7 @@ public final class GroupState {
     }
 
     /** The catalog's groups, slot moves and settings for them. Any thread. */
-    public Placement placement() {
+    public PlacementInfo placement() {
         return catalog.placement();
     }
 
@@ -303,7 +304,7 @@ public final class GroupState {
      * Starts the export of what this task has frozen here; null if nothing. The applying thread
      * only.
      */
-    public @Nullable TransferWriter export(long task) {
+    public @Nullable TransferExport export(long task) {
         Task.Transfer transfer = sequences.transfers().current();
         return transfer == null || locks.task() != task
                 ? null

@@ -78,4 +78,13 @@ public final class Refusals {
                 "",
                 "");
     }
+
+    /** The refusal of a number of groups that is out of range. */
+    public static Answer.Rejected badGroups(long number) {
+        return rejected(
+                SqlState.INVALID_PARAMETER_VALUE,
+                "GROUPS must be between 1 and " + StateLimits.GROUPS_MAX + ", not " + number,
+                "",
+                "SET GROUPS DEFAULT lets the number of groups follow the number of nodes.");
+    }
 }

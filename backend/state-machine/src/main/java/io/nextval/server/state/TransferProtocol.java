@@ -10,8 +10,8 @@ import io.nextval.server.command.OfferCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.command.TransferSize;
-import io.nextval.server.state.sequences.TransferWriter;
 import io.nextval.server.state.view.TaskInfo;
+import io.nextval.server.state.view.TransferExport;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public final class TransferProtocol<E extends Exception> {
         Answer submit(int group, Command command) throws E;
 
         /** {@link GroupState#export} on a state that has all entries which were answered so far. */
-        @Nullable TransferWriter export(int group, long task) throws E;
+        @Nullable TransferExport export(int group, long task) throws E;
     }
 
     private final Groups<E> groups;
@@ -85,7 +85,7 @@ public final class TransferProtocol<E extends Exception> {
         } else if (source == target || !frozen.finding().allowsTransfer()) {
             return new DecideTaskCommand(task.id(), List.of(frozen.finding()));
         }
-        try (TransferWriter export = groups.export(source, task.id())) {
+        try (TransferExport export = groups.export(source, task.id())) {
             if (export == null) {
                 return null;
             }
@@ -106,7 +106,7 @@ public final class TransferProtocol<E extends Exception> {
     }
 
     /** Sends chunks for as long as the target asks for more. */
-    private final class Copy implements TransferWriter.Sink<E> {
+    private final class Copy implements TransferExport.Sink<E> {
         private final long attempt;
         private final CRC32C checksum = new CRC32C();
         private int index;

@@ -18,9 +18,9 @@ import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.memory.MemoryUsage;
-import io.nextval.server.state.sequences.TransferWriter;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
+import io.nextval.server.state.view.TransferExport;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 
@@ -249,7 +249,7 @@ final class TransferWorld implements TransferProtocol.Groups<TransferWorld.Lost>
     }
 
     @Override
-    public @Nullable TransferWriter export(int group, long task) {
+    public @Nullable TransferExport export(int group, long task) {
         return groups[group].export(task);
     }
 

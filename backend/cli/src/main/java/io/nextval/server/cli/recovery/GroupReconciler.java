@@ -61,7 +61,7 @@ final class GroupReconciler {
         TaskInfo open = catalog.state().currentTask();
         for (OfflineGroup group : groups) {
             long holder = group.state().lockingTask();
-            if (group.state().sequences().transfers().current() != null) {
+            if (new OfflineTransfers(group.state()).current() != null) {
                 finish(group, holder, false);
             } else if (holder != 0
                     && (open == null
@@ -77,10 +77,9 @@ final class GroupReconciler {
 
     /** Makes the catalog and the groups agree on the slots as they are now. */
     void adopt(SlotOwners slots) {
-        catalog.state().placement().recover(groups.size() - 1, slots.map());
+        new OfflineTransfers(catalog.state()).replacePlacement(groups.size() - 1, slots.map());
         for (OfflineGroup group : groups) {
-            group.state().sequences().transfers().setKnown();
-            group.state().sequences().transfers().resetBalance();
+            new OfflineTransfers(group.state()).settle();
         }
         // A queued task must not run again on slots that have arrived from after its end.
         for (int slot = 0; slot < Slots.COUNT; slot++) {

@@ -4,6 +4,7 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.sequences.OfflineTransfers;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 
@@ -58,7 +59,7 @@ final class RecoveredGroups {
         boolean groupAdded =
                 highest > 0 && groups.size() > catalog.state().placement().groups() + 1;
         if (groupAdded
-                || states().stream().anyMatch(state -> state.sequences().transfers().known())) {
+                || states().stream().anyMatch(state -> new OfflineTransfers(state).known())) {
             reconcileTransfers(reconciler, catalog.decisions(), older, history);
         } else {
             reconciler.endStartedTasks(catalog.decisions());

@@ -61,7 +61,7 @@ final class TransferHistory {
 
     private void addCurrent(GroupState state, boolean commits) {
         long task = state.lockingTask();
-        Task.Transfer transfer = state.sequences().transfers().current();
+        Task.Transfer transfer = new OfflineTransfers(state).current();
         if (task != 0) {
             knownTasks.add(task);
         }

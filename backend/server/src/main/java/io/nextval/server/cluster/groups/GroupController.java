@@ -12,9 +12,9 @@ import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.catalog.Placement;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.server.threads.DaemonThreads;
 
 import org.slf4j.Logger;
@@ -101,7 +101,7 @@ public final class GroupController implements AutoCloseable {
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         GroupReplica catalog = raft.replicas().get(GroupState.CATALOG_GROUP);
         GroupState state = catalog.state();
-        Placement placement = state.placement();
+        PlacementInfo placement = state.placement();
         creator.createMissing(placement);
         List<KnownNode> nodes = state.knownNodes();
         boolean leaving = nodes.stream().anyMatch(KnownNode::leaving);
@@ -140,7 +140,10 @@ public final class GroupController implements AutoCloseable {
         GroupState state = catalog.state();
         int group = state.placement().groups() + 1;
         GroupReplica previous = raft.replica(group - 1);
-        if (previous == null || !previous.hasAppliedTerm() || !hearsAll(catalog, nodes)) {
+        if (previous == null
+                || !state.memory().budget().isSet()
+                || !previous.hasAppliedTerm()
+                || !hearsAll(catalog, nodes)) {
             return false;
         } else if (!hasMemoryFor(group, state.memory().budget())) {
             warnOnce(
@@ -161,7 +164,7 @@ public final class GroupController implements AutoCloseable {
 
     private boolean hasMemoryFor(int groups, MemoryBudget budget) {
         long used = raft.replicas().stream().mapToLong(r -> r.state().memory().dataBytes()).sum();
-        return budget.isSet() && used < new HeapPlan(budget.heapBytes()).dataBytes(groups + 1);
+        return used < new HeapPlan(budget.heapBytes()).dataBytes(groups + 1);
     }
 
     private static void propose(GroupReplica catalog, Command command)

@@ -4,7 +4,7 @@ import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.NodeIdentity;
 import io.nextval.server.consensus.raft.Fsync;
 import io.nextval.server.consensus.raft.RaftNode;
-import io.nextval.server.state.catalog.Placement;
+import io.nextval.server.state.view.PlacementInfo;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +38,7 @@ final class GroupCreator {
         this.existing = identity.groups();
     }
 
-    void createMissing(Placement placement) throws IOException {
+    void createMissing(PlacementInfo placement) throws IOException {
         while (existing <= placement.groups()) {
             int group = existing;
             List<String> voters = placement.firstVoters(group);

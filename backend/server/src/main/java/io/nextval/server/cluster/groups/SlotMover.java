@@ -8,8 +8,8 @@ import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SlotPlan;
-import io.nextval.server.state.catalog.Placement;
 import io.nextval.server.state.view.MoveInfo;
+import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.wire.SlotRun;
 
 import org.slf4j.Logger;
@@ -54,7 +54,7 @@ final class SlotMover {
 
     /** Starts a move if one is due; returns whether moves are under way. */
     boolean tick(GroupReplica catalog) throws InterruptedException {
-        Placement placement = catalog.state().placement();
+        PlacementInfo placement = catalog.state().placement();
         if (catalog.state().currentTask() != null) {
             return true;
         }

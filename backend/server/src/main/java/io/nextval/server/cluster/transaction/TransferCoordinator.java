@@ -8,8 +8,8 @@ import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.TransferProtocol;
-import io.nextval.server.state.sequences.TransferWriter;
 import io.nextval.server.state.view.TaskInfo;
+import io.nextval.server.state.view.TransferExport;
 import io.nextval.wire.SlotRun;
 
 import org.jspecify.annotations.Nullable;
@@ -99,14 +99,14 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
     }
 
     @Override
-    public @Nullable TransferWriter export(int group, long taskId)
+    public @Nullable TransferExport export(int group, long taskId)
             throws GroupUnavailableException {
-        CompletableFuture<Optional<TransferWriter>> export =
+        CompletableFuture<Optional<TransferExport>> export =
                 replica(group).read(state -> Optional.ofNullable(state.export(taskId)));
         try {
             return await(group, export).orElse(null);
         } catch (GroupUnavailableException e) {
-            var unused = export.thenAccept(late -> late.ifPresent(TransferWriter::close));
+            var unused = export.thenAccept(late -> late.ifPresent(TransferExport::close));
             throw e;
         }
     }

@@ -4,9 +4,9 @@ import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.command.Task;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SlotPlan;
 import io.nextval.server.state.StateLimits;
-import io.nextval.server.state.catalog.Placement;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.SlotRun;
@@ -30,7 +30,7 @@ record GroupChange(int existing, int wanted, MemoryReport memory) {
      */
     static int checked(long groups) throws SqlException {
         if (groups < 1 || groups > StateLimits.GROUPS_MAX) {
-            Answer.Rejected bad = Placement.badGroups(groups);
+            Answer.Rejected bad = Refusals.badGroups(groups);
             throw new SqlException(bad.sqlState(), bad.message(), bad.detail(), bad.hint(), 0);
         }
         return (int) groups;

@@ -5,8 +5,8 @@ import io.nextval.server.cluster.groups.GroupCount;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.catalog.Placement;
 import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.sql.Errors;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -73,7 +73,7 @@ final class GroupStatements {
      * @throws SqlException what the statement itself would throw
      */
     List<String> explain(SetGroups set) throws SqlException {
-        Placement placement = placement();
+        PlacementInfo placement = placement();
         Long number = set.groups();
         int nodes = (int) view.knownNodes().stream().filter(node -> !node.leaving()).count();
         GroupChange change =
@@ -94,7 +94,7 @@ final class GroupStatements {
     }
 
     private GroupChange checked(long number) throws SqlException {
-        Placement placement = placement();
+        PlacementInfo placement = placement();
         GroupChange change =
                 new GroupChange(placement.groups(), GroupChange.checked(number), view.memory());
         if (!placement.fixed() || placement.wantedGroups() != number) {
@@ -125,7 +125,7 @@ final class GroupStatements {
         }
     }
 
-    private Placement placement() {
+    private PlacementInfo placement() {
         return view.replicas().get(GroupState.CATALOG_GROUP).state().placement();
     }
 }

@@ -12,7 +12,7 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.view.MoveInfo;
-import io.nextval.sql.SqlState;
+import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.wire.SlotRun;
 
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * <p>A group is never deleted. One that has lost all its slots still answers the retries of its
  * clients, and gets slots again when the cluster grows.
  */
-public final class Placement {
+public final class Placement implements PlacementInfo {
     private volatile List<SlotRun> slots = List.of();
     private volatile int groups;
     private volatile int wanted;
@@ -39,42 +39,42 @@ public final class Placement {
     private volatile long transfers;
     private long wallMillis;
 
-    /** The slot map, by slot; empty before the cluster has one. */
+    @Override
     public List<SlotRun> slots() {
         return slots;
     }
 
-    /** How many sequencer groups exist, with or without slots. They are numbered from 1. */
+    @Override
     public int groups() {
         return groups;
     }
 
-    /** Groups 1 to this number should share the slots; 0 before there is a slot map. */
+    @Override
     public int wantedGroups() {
         return wanted;
     }
 
-    /** Whether an operator has set {@link #wantedGroups}. */
+    @Override
     public boolean fixed() {
         return fixed;
     }
 
-    /** The zone whose nodes should lead; empty for any. */
+    @Override
     public String leaderZone() {
         return leaderZone;
     }
 
-    /** The peer ids with which a group starts; empty for a group from the bootstrap. */
+    @Override
     public List<String> firstVoters(int group) {
         return firstVoters.getOrDefault(group, List.of());
     }
 
-    /** The latest slot moves, the oldest first. */
+    @Override
     public List<MoveInfo> moves() {
         return moves;
     }
 
-    /** How many slot moves and renames were ever committed. */
+    @Override
     public long transfers() {
         return transfers;
     }
@@ -124,20 +124,11 @@ public final class Placement {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
         } else if (number < 0 || number > StateLimits.GROUPS_MAX) {
-            return badGroups(number);
+            return Refusals.badGroups(number);
         }
         fixed = number != SetGroupsCommand.AUTOMATIC;
         wanted = fixed ? number : wanted;
         return Answers.DONE;
-    }
-
-    /** The refusal of a number of groups that is out of range. */
-    public static Answer.Rejected badGroups(long number) {
-        return Refusals.rejected(
-                SqlState.INVALID_PARAMETER_VALUE,
-                "GROUPS must be between 1 and " + StateLimits.GROUPS_MAX + ", not " + number,
-                "",
-                "SET GROUPS DEFAULT lets the number of groups follow the number of nodes.");
     }
 
     public Answer setLeaderZone(String zone, Caller caller) {

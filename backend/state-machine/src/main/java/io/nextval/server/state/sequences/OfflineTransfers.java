@@ -5,12 +5,14 @@ import io.nextval.server.command.Task;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
+import io.nextval.wire.SlotRun;
 import io.nextval.wire.codec.ByteReader;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -38,6 +40,27 @@ public final class OfflineTransfers {
         in.readUpTo(Long.MAX_VALUE, "log time");
         in.require(in.readUpTo(1, "sequence count") == 1, "a rename without a sequence");
         return in.readUpTo(Long.MAX_VALUE, "sequence id");
+    }
+
+    /** Whether the group's log had a command about groups or transfers. */
+    public boolean known() {
+        return table.transfers().known();
+    }
+
+    /** The transfer of the task that holds the group's locks; null if it has none. */
+    public Task.@Nullable Transfer current() {
+        return table.transfers().current();
+    }
+
+    /** Declares that no transfer is half done, once the states of all groups agree. */
+    public void settle() {
+        table.transfers().setKnown();
+        table.transfers().resetBalance();
+    }
+
+    /** Replaces the groups and the slot map of a catalog. */
+    public void replacePlacement(int groups, List<SlotRun> slots) {
+        state.catalog().placement().recover(groups, slots);
     }
 
     /** The last task that the group has finished. */

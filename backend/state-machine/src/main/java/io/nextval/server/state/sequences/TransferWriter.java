@@ -12,6 +12,7 @@ import io.nextval.server.state.keys.KeyTable;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.view.TransferExport;
 import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ import java.util.stream.StreamSupport;
  *         | time for which databases may be unknown | n, (name, n, database…)…
  * </pre>
  */
-public final class TransferWriter implements AutoCloseable {
+public final class TransferWriter implements TransferExport {
     private final Task.Transfer transfer;
     private final long logTimeMillis;
     private final ByteWriter out = new ByteWriter(1024, BrokenStateException::new);
@@ -80,7 +81,7 @@ public final class TransferWriter implements AutoCloseable {
         return selected;
     }
 
-    /** What the target must have room for. */
+    @Override
     public TransferSize size() {
         return sequences().stream()
                 .map(TransferWriter::size)
@@ -166,12 +167,7 @@ public final class TransferWriter implements AutoCloseable {
         }
     }
 
-    /** Takes the chunks of an export. */
-    public interface Sink<E extends Exception> {
-        void take(byte[] chunk, boolean last) throws E;
-    }
-
-    /** Writes the export in chunks of at most {@code chunkBytes}. */
+    @Override
     public <E extends Exception> void writeTo(int chunkBytes, Sink<E> sink) throws E {
         CountersCodec.Flush<E> flush = () -> flush(chunkBytes, sink);
         Set<Integer> histories = new HashSet<>();
