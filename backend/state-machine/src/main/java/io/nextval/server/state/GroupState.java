@@ -294,6 +294,13 @@ public final class GroupState {
         return sequences.transfers().balance();
     }
 
+    /**
+     * The unfinished transfer in which this group takes part, or null. The applying thread only.
+     */
+    public Task.@Nullable Transfer currentTransfer() {
+        return sequences.transfers().current();
+    }
+
     /** Weighs the slots for a move. The result looks at every sequence, on any thread. */
     public Supplier<long[]> heapBytesBySlot() {
         var view = sequences.view();

@@ -32,6 +32,11 @@ public record KeyId(long high, long low) {
         return new KeyId(high ^ mixed(2L * history), low ^ mixed(2L * history + 1));
     }
 
+    /** Whether each key has an id with the same first byte in both histories. */
+    public static boolean mixAlike(int history, int other) {
+        return (mixed(2L * history) ^ mixed(2L * other)) >>> (Long.SIZE - Byte.SIZE) == 0;
+    }
+
     private static long bigEndian(byte[] bytes, int from) {
         long value = 0;
         for (int i = from; i < from + 8; i++) {

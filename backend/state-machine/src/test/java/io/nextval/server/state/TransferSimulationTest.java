@@ -30,6 +30,7 @@ import io.nextval.server.command.Task;
 import io.nextval.server.command.UseSequenceCommand;
 import io.nextval.server.state.TransferWorld.Fault;
 import io.nextval.server.state.memory.MemoryUsage;
+import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.sql.DataType;
@@ -298,6 +299,27 @@ class TransferSimulationTest {
             world.now = 86_404_000;
             assertThat(((Answer.Granted) world.apply(to, key(name, "k"))).first()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aMoveKeepsEachKeyInItsPartOfADump() {
+        start(1);
+        world.meanwhile = () -> {};
+        List<String> before = keyParts();
+        world.transfer(new Task.MoveSlots(0, 2047, 1, 2));
+        assertThat(keyParts()).isNotEmpty().containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    private List<String> keyParts() {
+        List<String> parts = new ArrayList<>();
+        for (int part = 0; part < DumpedKeys.PARTS; part++) {
+            for (GroupState group : world.groups) {
+                for (DumpedKeys keys : group.dumpedKeys(part)) {
+                    parts.add(keys.sequence() + " in " + part);
+                }
+            }
+        }
+        return parts;
     }
 
     @Test

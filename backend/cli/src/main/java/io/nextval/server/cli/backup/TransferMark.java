@@ -1,6 +1,5 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.state.Slots;
 import io.nextval.sql.SqlState;
 
 import java.sql.Connection;
@@ -8,7 +7,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -18,7 +16,7 @@ import java.util.List;
 public final class TransferMark {
     private static final String QUERY =
             """
-            SELECT t.committed, t.finished, m.move, m.first_slot, m.last_slot, m.state
+            SELECT t.committed, t.finished, m.move, m.state
             FROM nextval.dump_transfers t LEFT JOIN nextval.moves m
             ON m.state <> 'aborted' AND m.sequences IS NOT NULL\
             """;
@@ -26,7 +24,7 @@ public final class TransferMark {
     /** The mark of a release that neither moves slots nor renames sequences. */
     private static final TransferMark UNSUPPORTED = new TransferMark(0, 0, List.of());
 
-    private record Move(long id, int firstSlot, int lastSlot, boolean finished) {}
+    private record Move(long id, boolean finished) {}
 
     private final long committed;
 
@@ -54,12 +52,7 @@ public final class TransferMark {
                 finished = rows.getLong("finished");
                 String state = rows.getString("state");
                 if (state != null) {
-                    moves.add(
-                            new Move(
-                                    rows.getLong("move"),
-                                    rows.getInt("first_slot"),
-                                    rows.getInt("last_slot"),
-                                    state.equals("done")));
+                    moves.add(new Move(rows.getLong("move"), state.equals("done")));
                 }
             }
             return new TransferMark(committed, finished, moves);
@@ -82,16 +75,6 @@ public final class TransferMark {
      */
     public boolean renamedSince(TransferMark before) {
         return committed - before.finished > movesSince(before).size();
-    }
-
-    /** The slots in which a sequence may have changed its group since an earlier mark. */
-    BitSet movedSince(TransferMark before) {
-        BitSet slots = new BitSet();
-        if (renamedSince(before)) {
-            slots.set(0, Slots.COUNT);
-        }
-        movesSince(before).forEach(move -> slots.set(move.firstSlot(), move.lastSlot() + 1));
-        return slots;
     }
 
     private List<Move> movesSince(TransferMark before) {

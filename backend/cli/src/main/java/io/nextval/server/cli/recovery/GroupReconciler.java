@@ -61,7 +61,7 @@ final class GroupReconciler {
         TaskInfo open = catalog.state().currentTask();
         for (OfflineGroup group : groups) {
             long holder = group.state().lockingTask();
-            if (new OfflineTransfers(group.state()).current() != null) {
+            if (group.state().currentTransfer() != null) {
                 finish(group, holder, false);
             } else if (holder != 0
                     && (open == null

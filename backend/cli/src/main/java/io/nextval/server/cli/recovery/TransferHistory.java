@@ -61,7 +61,7 @@ final class TransferHistory {
 
     private void addCurrent(GroupState state, boolean commits) {
         long task = state.lockingTask();
-        Task.Transfer transfer = new OfflineTransfers(state).current();
+        Task.Transfer transfer = state.currentTransfer();
         if (task != 0) {
             knownTasks.add(task);
         }

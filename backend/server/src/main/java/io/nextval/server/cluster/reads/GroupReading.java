@@ -28,7 +28,7 @@ record GroupReading<T>(
                 state.group(),
                 state.transferBalance(),
                 state.ownedSlots(),
-                state.sequences().transfers().current(),
+                state.currentTransfer(),
                 value);
     }
 

@@ -18,8 +18,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs {@code SHOW KEYS PART n}, which a dump asks for n from 0 on until there is none. A part has
- * those keys of a sequence whose hashes begin with one byte. Which byte that is changes when the
- * sequence goes to another group, so the reader must check {@code nextval.dump_transfers}.
+ * those keys of a sequence whose hashes begin with one byte. A slot move keeps that byte.
  */
 final class KeyParts {
     static final List<ResultColumn> COLUMNS =

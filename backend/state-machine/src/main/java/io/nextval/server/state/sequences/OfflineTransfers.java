@@ -7,10 +7,10 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -47,11 +47,6 @@ public final class OfflineTransfers {
         return table.transfers().known();
     }
 
-    /** The transfer of the task that holds the group's locks; null if it has none. */
-    public Task.@Nullable Transfer current() {
-        return table.transfers().current();
-    }
-
     /** Declares that no transfer is half done, once the states of all groups agree. */
     public void settle() {
         table.transfers().setKnown();
@@ -79,14 +74,14 @@ public final class OfflineTransfers {
         if (copy == null || !copy.complete) {
             return null;
         }
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        ByteWriter all = new ByteWriter(1024, BrokenStateException::new);
         copy.chunks.forEach(all::writeBytes);
         return all.toByteArray();
     }
 
     /** Exports what the transfer takes; the groups that it names do not matter. */
     public byte[] export(Task.Transfer transfer) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        ByteWriter all = new ByteWriter(1024, BrokenStateException::new);
         try (TransferWriter writer = new TransferWriter(table, transfer, state.logTimeMillis())) {
             writer.<RuntimeException>writeTo(
                     ChunkCommand.BYTES_MAX, (chunk, last) -> all.writeBytes(chunk));

@@ -73,13 +73,23 @@ final class TransferReader {
                         in,
                         table,
                         newName,
-                        history ->
-                                histories.computeIfAbsent(history, h -> table.keys().nextHistory()),
+                        history -> histories.computeIfAbsent(history, this::newHistory),
                         sourceMillis);
         sequence.setBlockUntilMillis(after(sequence.heldFor(sourceMillis)));
         inheritBlocks(table, sequence);
         RecentDraws draws = sequence.draws();
         sequence.setDraws(draws == null ? null : draws.shifted(sourceMillis, nowMillis));
+    }
+
+    /**
+     * Keeps each key in its part of the table, so that a dump in progress finds it exactly once.
+     */
+    private int newHistory(int inSource) {
+        int history = table.keys().nextHistory();
+        while (!KeyId.mixAlike(history, inSource)) {
+            history = table.keys().nextHistory();
+        }
+        return history;
     }
 
     /** Drivers may still have blocks of an earlier sequence with this name. */
