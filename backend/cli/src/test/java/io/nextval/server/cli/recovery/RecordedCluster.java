@@ -24,9 +24,9 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.TransferProtocol;
-import io.nextval.server.state.sequences.TransferWriter;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.TaskInfo;
+import io.nextval.server.state.view.TransferExport;
 import io.nextval.sql.DataType;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
@@ -129,7 +129,7 @@ final class RecordedCluster implements TransferProtocol.Groups<RuntimeException>
     }
 
     @Override
-    public @Nullable TransferWriter export(int group, long task) {
+    public @Nullable TransferExport export(int group, long task) {
         GroupState source = states.get(group);
         Task.Transfer transfer = Objects.requireNonNull(source.sequences().transfers().current());
         exported = positions(source.sequenceInfos().stream().filter(info -> takes(transfer, info)));
