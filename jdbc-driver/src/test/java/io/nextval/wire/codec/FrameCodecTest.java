@@ -62,7 +62,7 @@ class FrameCodecTest {
         "8a 01 00 00 00 00 01 00 00 00 00 00 00 00 00, reference to parameter 0 of 0",
         "8a 01 00 00 00 00 00 00 01 00 00 02 00, column refers to sequence 0 of 0",
         "8a 01 00 00 00 00 00 00 01 00 00 01 01, reference to parameter 1 of 0",
-        "8a 01 00 00 00 00 00 00 01 00 00 0c, unknown column source 12",
+        "8a 01 00 00 00 00 00 00 01 00 00 7e, unknown column source 126",
         "8a 01 00 00 00 00 00 01 00 00 00 01 00 00 05 00 05, unknown column source 5",
         "8a 01 00 00 00 00 00 00 00 00 01 01, bound refers to parameter -1 of 0",
         "8a 01 00 00 00 00 00 00 00 00 00 02 00 02 01 09, unknown SessionActionKind 9",
