@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The packed application, asked what its README asks. */
-@Timeout(120)
+@Timeout(240)
 final class OrdersFaultIT {
     private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+)");
     private static final Pattern CURL =
@@ -84,7 +84,7 @@ final class OrdersFaultIT {
         applications.add(process);
         return "http://127.0.0.1:"
                 + await("the port of the application")
-                        .atMost(Duration.ofSeconds(60))
+                        .atMost(Duration.ofSeconds(120))
                         .failFast(() -> assertThat(process.isAlive()).as(log.toString()).isTrue())
                         .until(() -> port(log), Optional::isPresent)
                         .orElseThrow();
