@@ -170,6 +170,12 @@ public final class StatementReader {
                     "PREPARE name AS query and EXECUTE name work on PostgreSQL's protocol;"
                             + " with JDBC, use a PreparedStatement",
                     position);
+        } else if (word.equals("rename")) {
+            return Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "RENAME is not supported",
+                    "write ALTER SEQUENCE name RENAME TO new_name",
+                    position);
         } else if (OTHER_STATEMENTS.contains(word)) {
             return Errors.notSupported(word.toUpperCase(Locale.ROOT), position);
         }

@@ -22,20 +22,24 @@ import java.util.Locale;
  * @param current the catalog's current task, of any kind
  * @param decided the latest moves, the oldest first
  * @param transfers how many slot moves and renames were ever committed
+ * @param fixed whether an operator has set {@code wantedGroups}
+ * @param leaderZone the zone whose nodes should lead; empty for any
  */
 public record MoveProgress(
         List<SlotRun> slots,
         int wantedGroups,
         @Nullable TaskInfo current,
         List<MoveInfo> decided,
-        long transfers) {
+        long transfers,
+        boolean fixed,
+        String leaderZone) {
 
     /** Before the cluster has a slot map. */
     public static final MoveProgress NONE = settled(List.of());
 
     /** Of a slot map that does not change. */
     public static MoveProgress settled(List<SlotRun> slots) {
-        return new MoveProgress(slots, 0, null, List.of(), 0);
+        return new MoveProgress(slots, 0, null, List.of(), 0, false, "");
     }
 
     /** Any thread; only the applying thread gets all parts as of one log entry. */
@@ -46,7 +50,9 @@ public record MoveProgress(
                 placement.wantedGroups(),
                 catalog.currentTask(),
                 placement.moves(),
-                placement.transfers());
+                placement.transfers(),
+                placement.fixed(),
+                placement.leaderZone());
     }
 
     /** The move that is under way and not yet decided; null if there is none. */

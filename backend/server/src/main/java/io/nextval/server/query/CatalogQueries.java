@@ -115,7 +115,8 @@ public final class CatalogQueries implements AutoCloseable {
     private static QueryException notAQuery() {
         return new QueryException(
                 SqlState.FEATURE_NOT_SUPPORTED,
-                "the query engine cannot run this kind of statement");
+                "the query engine cannot run this kind of statement; EXPLAIN works for catalog queries,"
+                        + " ALTER CLUSTER REMOVE NODE and ALTER CLUSTER SET GROUPS");
     }
 
     private CompletableFuture<Result> show(Show show, SessionInfo session) {

@@ -214,7 +214,7 @@ class MembershipControllerIT {
      * takes.
      */
     private void create(GrowingCluster cluster) {
-        assertThat(cluster.ask(0, new SetGroupsCommand(cluster.ticket(0), 1)))
+        assertThat(cluster.ask(0, new SetGroupsCommand(cluster.ticket(0), 1, true)))
                 .isInstanceOf(Answer.Done.class);
         Answer created =
                 cluster.ask(

@@ -88,7 +88,8 @@ class ClusterStatementsIT {
         try (Statement statement = connection.createStatement()) {
             statement.execute("ALTER CLUSTER SET GROUPS 1");
             assertThat(statement.getWarnings().getMessage()).contains("nextval.moves");
-            assertThat(placement.fixed()).isTrue();
+            assertThat(lines("SELECT groups_fixed::text FROM nextval.placement"))
+                    .containsExactly("true");
             statement.execute("ALTER CLUSTER SET GROUPS DEFAULT");
             assertThat(placement.fixed()).isFalse();
         }

@@ -7,11 +7,11 @@ import io.nextval.wire.codec.ByteWriter;
 /**
  * {@code ALTER CLUSTER SET GROUPS}.
  *
- * @param groups how many groups should own slots; {@link #AUTOMATIC} lets the number follow the
- *     nodes
+ * @param groups how many groups should own slots
+ * @param fixed false lets the number follow the nodes from now on
  */
-public record SetGroupsCommand(Ticket ticket, int groups) implements Command.Ticketed {
-    public static final int AUTOMATIC = 0;
+public record SetGroupsCommand(Ticket ticket, int groups, boolean fixed)
+        implements Command.Ticketed {
 
     @Override
     public CommandTag tag() {
@@ -37,10 +37,13 @@ public record SetGroupsCommand(Ticket ticket, int groups) implements Command.Tic
     public void writeBody(ByteWriter out) {
         CommandFields.writeTicket(out, ticket);
         out.writeSigned(groups);
+        out.writeBoolean(fixed);
     }
 
     static SetGroupsCommand read(ByteReader in) {
         return new SetGroupsCommand(
-                CommandFields.readTicket(in), CommandFields.readInt(in, "groups"));
+                CommandFields.readTicket(in),
+                CommandFields.readInt(in, "groups"),
+                in.readBoolean("are the groups fixed"));
     }
 }

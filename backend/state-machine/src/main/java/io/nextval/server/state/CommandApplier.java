@@ -450,7 +450,8 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(SetGroupsCommand command) {
-        return withTransfers(catalog.placement().setGroups(command.groups(), caller));
+        return withTransfers(
+                catalog.placement().setGroups(command.groups(), command.fixed(), caller));
     }
 
     @Override

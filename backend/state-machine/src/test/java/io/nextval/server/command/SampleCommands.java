@@ -71,7 +71,7 @@ final class SampleCommands {
                 new ChunkCommand(3, -1, 1, new byte[0], -7),
                 new AddGroupCommand(4, List.of("n1", "n2~a")),
                 new PlanGroupsCommand(5),
-                new SetGroupsCommand(FIRST, 0),
+                new SetGroupsCommand(FIRST, 3, false),
                 new SetLeaderZoneCommand(EXTREME, "zürich"));
     }
 

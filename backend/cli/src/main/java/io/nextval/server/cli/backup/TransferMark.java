@@ -16,8 +16,8 @@ import java.util.List;
 public final class TransferMark {
     private static final String QUERY =
             """
-            SELECT t.committed, t.finished, m.move, m.state
-            FROM nextval.dump_transfers t LEFT JOIN nextval.moves m
+            SELECT t.committed_transfers, t.finished_transfers, m.move, m.state
+            FROM nextval.placement t LEFT JOIN nextval.moves m
             ON m.state <> 'aborted' AND m.sequences IS NOT NULL\
             """;
 
@@ -48,8 +48,8 @@ public final class TransferMark {
             long finished = 0;
             List<Move> moves = new ArrayList<>();
             while (rows.next()) {
-                committed = rows.getLong("committed");
-                finished = rows.getLong("finished");
+                committed = rows.getLong("committed_transfers");
+                finished = rows.getLong("finished_transfers");
                 String state = rows.getString("state");
                 if (state != null) {
                     moves.add(new Move(rows.getLong("move"), state.equals("done")));

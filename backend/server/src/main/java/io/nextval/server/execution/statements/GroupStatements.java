@@ -5,6 +5,7 @@ import io.nextval.server.cluster.groups.GroupCount;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.state.GroupState;
+import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.sql.Errors;
@@ -45,14 +46,13 @@ final class GroupStatements {
         AnswerMessages messages = AnswerMessages.NONE.and(PROGRESS);
         Long number = set.groups();
         if (number == null) {
-            return planned.proposed(
-                    new SetGroupsCommand(ticket, SetGroupsCommand.AUTOMATIC), messages);
+            return planned.proposed(new SetGroupsCommand(ticket, automatic(), false), messages);
         }
         GroupChange change = checked(number);
         for (String warning : change.warnings()) {
             messages = messages.and(new Notice(SqlState.WARNING, warning));
         }
-        return planned.proposed(new SetGroupsCommand(ticket, change.wanted()), messages);
+        return planned.proposed(new SetGroupsCommand(ticket, change.wanted(), true), messages);
     }
 
     /**
@@ -75,13 +75,10 @@ final class GroupStatements {
     List<String> explain(SetGroups set) throws SqlException {
         PlacementInfo placement = placement();
         Long number = set.groups();
-        int nodes = (int) view.knownNodes().stream().filter(node -> !node.leaving()).count();
+
         GroupChange change =
                 number == null
-                        ? new GroupChange(
-                                placement.groups(),
-                                GroupCount.automatic(nodes, placement.wantedGroups()),
-                                view.memory())
+                        ? new GroupChange(placement.groups(), automatic(), view.memory())
                         : checked(number);
         List<String> lines = new ArrayList<>();
         lines.add(
@@ -91,6 +88,13 @@ final class GroupStatements {
         lines.addAll(change.steps(placement.slots()));
         change.warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
+    }
+
+    private int automatic() {
+        int nodes = (int) view.knownNodes().stream().filter(node -> !node.leaving()).count();
+        return Math.min(
+                Math.max(1, GroupCount.automatic(nodes, placement().wantedGroups())),
+                StateLimits.GROUPS_MAX);
     }
 
     private GroupChange checked(long number) throws SqlException {
@@ -120,7 +124,7 @@ final class GroupStatements {
                             : "The nodes are in these zones: " + String.join(", ", zones) + '.',
                     zones.isEmpty()
                             ? "Start each node with --zone NAME."
-                            : "Name one of them, or write DEFAULT.",
+                            : "Name one of them, or write DEFAULT without quotes.",
                     0);
         }
     }

@@ -88,7 +88,7 @@ public final class CatalogRows {
             case GROUPS ->
                     data.groups().stream().map(g -> MoveRows.group(g, data.moves())).iterator();
             case MOVES -> MoveRows.moves(data.catalog().moves()).iterator();
-            case DUMP_TRANSFERS -> MoveRows.transfers(data.catalog().moves()).iterator();
+            case PLACEMENT -> MoveRows.placement(data.catalog().moves()).iterator();
             case SETTINGS -> data.settings().stream().map(s -> setting(s, session)).iterator();
             case EVENTS -> data.events().stream().map(StatusRows::event).iterator();
             case ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->

@@ -169,7 +169,11 @@ public enum CatalogView {
             Fill.CATALOG,
             "move int8, first_slot int4, last_slot int4, from_group int4, to_group int4,"
                     + " state text, sequences int8, decided_at timestamptz, reason text"),
-    DUMP_TRANSFERS("nextval", Fill.CATALOG, "committed int8, finished int8");
+    PLACEMENT(
+            "nextval",
+            Fill.CATALOG,
+            "wanted_groups int4, groups_fixed bool, leader_zone text, committed_transfers int8,"
+                    + " finished_transfers int8");
 
     /** What must be read before a view can be filled. */
     public enum Fill {

@@ -73,11 +73,16 @@ final class MoveRows {
                 decision == null ? null : CatalogRows.known(decision.refusal()));
     }
 
-    /** The row of {@code nextval.dump_transfers}. */
-    static Stream<@Nullable Object[]> transfers(MoveProgress progress) {
+    /** The row of {@code nextval.placement}. */
+    static Stream<@Nullable Object[]> placement(MoveProgress progress) {
         long committed = progress.transfers();
         return Stream.<@Nullable Object[]>of(
-                row(committed, committed - (progress.unfinished() == null ? 0 : 1)));
+                row(
+                        (long) progress.wantedGroups(),
+                        progress.fixed(),
+                        CatalogRows.known(progress.leaderZone()),
+                        committed,
+                        committed - (progress.unfinished() == null ? 0 : 1)));
     }
 
     private static @Nullable Object[] row(@Nullable Object... values) {

@@ -34,7 +34,13 @@ class MoveRowsTest {
         TaskInfo again = new TaskInfo(7, SECOND, 0, List.of(), false, false);
         MoveProgress progress =
                 new MoveProgress(
-                        MAP, 2, again, List.of(DONE, new MoveInfo(6, SECOND, 4, 0, "no room")), 1);
+                        MAP,
+                        2,
+                        again,
+                        List.of(DONE, new MoveInfo(6, SECOND, 4, 0, "no room")),
+                        1,
+                        false,
+                        "");
 
         assertThat(texts(MoveRows.moves(progress)))
                 .containsExactly(
@@ -49,10 +55,10 @@ class MoveRowsTest {
     @Test
     void countsACommittedMoveAsFinishedOnlyAfterItsTask() {
         TaskInfo finishing = new TaskInfo(5, FIRST, 0, List.of(), true, true);
-        MoveProgress progress = new MoveProgress(MAP, 2, finishing, List.of(DONE), 1);
+        MoveProgress progress = new MoveProgress(MAP, 2, finishing, List.of(DONE), 1, true, "east");
 
         assertThat(texts(MoveRows.moves(progress)).get(0)).contains("moving, 3");
-        assertThat(texts(MoveRows.transfers(progress))).containsExactly("[1, 0]");
+        assertThat(texts(MoveRows.placement(progress))).containsExactly("[2, true, east, 1, 0]");
     }
 
     @Test
@@ -65,7 +71,7 @@ class MoveRowsTest {
     }
 
     private static @Nullable Object state(int group, int wanted) {
-        MoveProgress progress = new MoveProgress(MAP, wanted, null, List.of(), 0);
+        MoveProgress progress = new MoveProgress(MAP, wanted, null, List.of(), 0, false, "");
         return MoveRows.group(new GroupInfo(group, List.of("n1"), "n1"), progress)[
                 CatalogView.GROUPS.column("state")];
     }

@@ -1,7 +1,6 @@
 package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.Finding;
-import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
@@ -120,14 +119,14 @@ public final class Placement implements PlacementInfo {
         return Answers.DONE;
     }
 
-    public Answer setGroups(int number, Caller caller) {
+    public Answer setGroups(int number, boolean isFixed, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
-        } else if (number < 0 || number > StateLimits.GROUPS_MAX) {
+        } else if (number < 1 || number > StateLimits.GROUPS_MAX) {
             return Refusals.badGroups(number);
         }
-        fixed = number != SetGroupsCommand.AUTOMATIC;
-        wanted = fixed ? number : wanted;
+        fixed = isFixed;
+        wanted = number;
         return Answers.DONE;
     }
 
