@@ -147,6 +147,9 @@ public final class RaftNode implements AutoCloseable {
                         PeerRpcType.find(server, peer(id, address));
                     }
                 });
+        if (addresses.size() > 1) {
+            RaftSettings.firstElection(server.getProperties(), false);
+        }
     }
 
     /** Where a node is found at the moment, by its name of {@link PeerIds}; null if unknown. */

@@ -40,11 +40,20 @@ final class RaftSettings {
         return p;
     }
 
+    /**
+     * Sets the timeout of a group that has had no leader since this node opened it. Ratis reads it
+     * at each election, and waits no longer for the votes, so a single node's is too short for
+     * peers.
+     */
+    static void firstElection(RaftProperties p, boolean single) {
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(single ? 20 : 600));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, millis(single ? 10 : 200));
+    }
+
     private static void elections(RaftProperties p, boolean single) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, millis(2_000));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, millis(3_000));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, millis(single ? 10 : 200));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(single ? 20 : 600));
+        firstElection(p, single);
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(2_000));
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(p, true);
         RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.ONE_DAY);
