@@ -168,6 +168,7 @@ class OrmTextsIT {
         execute("ALTER TABLE \"t\" RENAME TO \"u\"");
 
         assertThat(numbers("select nextval('u')")).containsExactly(2L);
+        execute("DROP SEQUENCE u");
     }
 
     @Test
