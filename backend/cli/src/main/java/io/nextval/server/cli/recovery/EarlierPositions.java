@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ final class EarlierPositions {
     /**
      * @param version when the sequence had its name, see {@link SlotCopy#version}
      */
-    private record Seen(long version, SequenceInfo info, List<CounterList> counters) {}
+    private record Seen(long version, int group, SequenceInfo info, List<CounterList> counters) {}
 
     private record Rename(long version, SequenceName to) {}
 
@@ -40,10 +42,12 @@ final class EarlierPositions {
                 state.logTimeMillis(),
                 info -> {
                     if (info.counters() == null && which.test(info.fullName())) {
-                        add(new Seen(version, info, List.of()));
+                        add(new Seen(version, state.group(), info, List.of()));
                     }
                 });
-        list.counters(which).forEach(one -> add(new Seen(version, one.sequence(), List.of(one))));
+        list.counters(which)
+                .forEach(
+                        one -> add(new Seen(version, state.group(), one.sequence(), List.of(one))));
     }
 
     void addAll(EarlierPositions other) {
@@ -57,6 +61,7 @@ final class EarlierPositions {
                 (a, b) ->
                         new Seen(
                                 Math.max(a.version(), b.version()),
+                                a.version() > b.version() ? a.group() : b.group(),
                                 isFurther(a.info(), b.info()) ? a.info() : b.info(),
                                 Stream.concat(a.counters().stream(), b.counters().stream())
                                         .toList()));
@@ -72,21 +77,23 @@ final class EarlierPositions {
     Map<SequenceName, Positions> byFinalName() {
         Map<SequenceName, Positions> byName = new HashMap<>();
         for (Seen seen : byId.values()) {
-            byName.computeIfAbsent(
-                            finalName(seen.info().fullName(), seen.version()),
-                            name -> new Positions())
-                    .seen
-                    .add(seen);
+            Rename last = lastRename(seen.info().fullName(), seen.version());
+
+            Positions positions = byName.computeIfAbsent(last.to(), name -> new Positions());
+            positions.seen.add(seen);
+            if (last.version() != seen.version()) {
+                positions.renamedIds.add(seen.info().id());
+            }
         }
         return byName;
     }
 
-    private SequenceName finalName(SequenceName first, long firstVersion) {
+    private Rename lastRename(SequenceName first, long firstVersion) {
         Rename last = new Rename(firstVersion, first);
         for (Rename next = after(last); next != null; next = after(last)) {
             last = next;
         }
-        return last.to();
+        return last;
     }
 
     private @Nullable Rename after(Rename last) {
@@ -107,6 +114,22 @@ final class EarlierPositions {
     /** The earlier positions under one name. */
     static final class Positions {
         private final List<Seen> seen = new ArrayList<>();
+        private final Set<Long> renamedIds = new HashSet<>();
+
+        /**
+         * Those that may be of this sequence. Another id in a former group of the slot is not: that
+         * sequence was dropped or renamed, perhaps in entries that a snapshot hides.
+         */
+        Positions of(SequenceInfo now, int group) {
+            Positions own = new Positions();
+            for (Seen one : seen) {
+                long id = one.info().id();
+                if (one.group() == group || id == now.id() || renamedIds.contains(id)) {
+                    own.seen.add(one);
+                }
+            }
+            return own;
+        }
 
         /** The same sequence, at the furthest of its positions. */
         SequenceInfo furthest(SequenceInfo now) {

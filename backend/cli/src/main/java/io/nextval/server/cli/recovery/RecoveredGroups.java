@@ -107,14 +107,25 @@ final class RecoveredGroups {
             List<SequenceInfo> sequences = group.state().sequenceInfos();
             for (SequenceInfo now : sequences) {
                 if (now.counters() == null) {
-                    advance(group, now, positions.getOrDefault(now.fullName(), none), margin);
+                    advance(
+                            group,
+                            now,
+                            positions
+                                    .getOrDefault(now.fullName(), none)
+                                    .of(now, group.state().group()),
+                            margin);
                 }
             }
             group.stampNow();
             for (CounterList list : group.state().sequenceList().counters(name -> true)) {
                 SequenceName name = list.sequence().fullName();
                 CounterMargin move =
-                        new CounterMargin(list, positions.getOrDefault(name, none).counters());
+                        new CounterMargin(
+                                list,
+                                positions
+                                        .getOrDefault(name, none)
+                                        .of(list.sequence(), group.state().group())
+                                        .counters());
                 move.apply(group, margin, REASON);
                 counterMoves.add(move);
             }
