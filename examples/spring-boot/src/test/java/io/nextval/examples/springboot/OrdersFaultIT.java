@@ -84,7 +84,7 @@ final class OrdersFaultIT {
         applications.add(process);
         return "http://127.0.0.1:"
                 + await("the port of the application")
-                        .atMost(Duration.ofSeconds(120))
+                        .atMost(Duration.ofMinutes(2))
                         .failFast(() -> assertThat(process.isAlive()).as(log.toString()).isTrue())
                         .until(() -> port(log), Optional::isPresent)
                         .orElseThrow();
