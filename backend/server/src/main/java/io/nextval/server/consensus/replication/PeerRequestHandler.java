@@ -24,11 +24,18 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.RaftException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
+import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +43,7 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -82,8 +90,8 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
     }
 
     /** Work that may block. */
-    private interface Work {
-        MessageLite run() throws IOException;
+    private interface Work<T> {
+        T run() throws IOException;
     }
 
     @Override
@@ -136,14 +144,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             }
             case CLIENT_REQUEST -> {
                 RaftClientRequestProto request = RaftClientRequestProto.parseFrom(message);
-                run(
-                        context,
-                        call,
-                        number,
-                        () ->
-                                ClientProtoUtils.toRaftClientReplyProto(
-                                        server.submitClientRequest(
-                                                ClientProtoUtils.toRaftClientRequest(request))));
+                answer(context, call, number, forwarded(request));
             }
             case GROUP_LIST -> {
                 GroupListRequestProto request = GroupListRequestProto.parseFrom(message);
@@ -176,13 +177,43 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                                         new IOException("this node was starting")));
     }
 
+    /**
+     * No thread waits for the commit. The threads are shared, so a few requests to one slow group
+     * would delay the other groups, and the probes by which peers judge this node.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // thenCompose takes the inner future
+    private CompletableFuture<MessageLite> forwarded(RaftClientRequestProto message) {
+        return submit(blocking, () -> start(message)).thenCompose(reply -> reply);
+    }
+
+    private CompletableFuture<MessageLite> start(RaftClientRequestProto message)
+            throws IOException {
+        RaftClientRequest request = ClientProtoUtils.toRaftClientRequest(message);
+        return ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
+                .submitClientRequestAsync(request)
+                .exceptionally(failure -> refusal(request, failure))
+                .thenApply(ClientProtoUtils::toRaftClientReplyProto);
+    }
+
+    /** Ratis' client expects these two failures as replies. */
+    private static RaftClientReply refusal(RaftClientRequest request, Throwable failure) {
+        Throwable cause = JavaUtils.unwrapCompletionException(failure);
+        if (cause instanceof NotLeaderException || cause instanceof StateMachineException) {
+            return RaftClientReply.newBuilder()
+                    .setRequest(request)
+                    .setException((RaftException) cause)
+                    .build();
+        }
+        throw new CompletionException(cause);
+    }
+
     /** Runs a call for which Ratis may fsync while it holds the group's lock. */
     private void runWriting(
             ChannelHandlerContext context,
             PeerCall call,
             long number,
             RaftRpcRequestProto from,
-            Work work) {
+            Work<MessageLite> work) {
         if (disk.stalled()) {
             answer(context, call, number, CompletableFuture.failedFuture(DiskWatch.refusal()));
             return;
@@ -242,12 +273,13 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         return reply;
     }
 
-    private void run(ChannelHandlerContext context, PeerCall call, long number, Work work) {
+    private void run(
+            ChannelHandlerContext context, PeerCall call, long number, Work<MessageLite> work) {
         answer(context, call, number, submit(blocking, work));
     }
 
-    private static CompletableFuture<MessageLite> submit(Executor threads, Work work) {
-        CompletableFuture<MessageLite> reply = new CompletableFuture<>();
+    private static <T> CompletableFuture<T> submit(Executor threads, Work<T> work) {
+        CompletableFuture<T> reply = new CompletableFuture<>();
         try {
             threads.execute(
                     () -> {
@@ -279,12 +311,17 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             long number,
             @Nullable MessageLite message,
             @Nullable Throwable failure) {
+        if (context.executor().isShuttingDown()) {
+            return;
+        }
         ByteBuf frame =
                 message == null
                         ? PeerFrames.error(
                                 context.alloc(),
                                 number,
-                                failure == null ? new IOException("no answer") : failure)
+                                failure == null
+                                        ? new IOException("no answer")
+                                        : JavaUtils.unwrapCompletionException(failure))
                         : PeerFrames.frame(
                                 context.alloc(), call.number | PeerCall.REPLY, number, message);
         var unused = context.writeAndFlush(frame, context.voidPromise());

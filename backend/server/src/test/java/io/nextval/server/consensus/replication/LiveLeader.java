@@ -141,22 +141,29 @@ public final class LiveLeader implements Closeable {
             written.countDown();
             return;
         }
-        RaftClientRequest request =
-                RaftClientRequest.newBuilder()
-                        .setClientId(client)
-                        .setServerId(ID)
-                        .setGroupId(group)
-                        .setCallId(++calls)
-                        .setMessage(Message.valueOf("entry"))
-                        .setType(RaftClientRequest.writeRequestType())
-                        .build();
         try {
             var unused =
-                    ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request);
+                    ((RaftClientAsynchronousProtocol) division).submitClientRequestAsync(request());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         loop.execute(() -> write(loop, last, written));
+    }
+
+    /** A new request for one entry. */
+    RaftClientRequest request() {
+        return RaftClientRequest.newBuilder()
+                .setClientId(client)
+                .setServerId(ID)
+                .setGroupId(group)
+                .setCallId(++calls)
+                .setMessage(Message.valueOf("entry"))
+                .setType(RaftClientRequest.writeRequestType())
+                .build();
+    }
+
+    int port() {
+        return port.address().port();
     }
 
     /** Saves the state, and drops from the log what it stands for. */
