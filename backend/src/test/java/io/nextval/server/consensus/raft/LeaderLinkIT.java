@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -89,16 +90,51 @@ class LeaderLinkIT {
                                         replica.groupId(), members, ServerTls.OFF);
                             })) {
                 for (int i = 1; i <= ABANDONED; i++) {
-                    link.send(new BarrierCommand(1, i), peers).cancel(false);
+                    link.send(new BarrierCommand(1, i), peers, "n2").cancel(false);
                 }
                 CompletableFuture<Answer> retry =
-                        link.send(new BarrierCommand(1, ABANDONED), peers);
+                        link.send(new BarrierCommand(1, ABANDONED), peers, "n2");
                 reachable.complete(true);
 
                 assertThat(retry.join()).isInstanceOf(Answer.Done.class);
                 assertThat(replica.state().appliedEntries() - before).isLessThan(ABANDONED / 2);
             }
         }
+    }
+
+    /** A bound port that nobody serves accepts connections, as that of a paused node does. */
+    @Test
+    void sendsToTheKnownLeaderAndNotToMembersThatHang() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                PeerPort hung = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = start("n2", port)) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+            await().until(replica::leading);
+            List<RaftPeer> peers = new ArrayList<>(List.of(peer("n2", port)));
+            for (int i = 3; i < 50; i++) {
+                // Ratis' client begins with the highest priority.
+                peers.add(RaftPeer.newBuilder(peer("n" + i, hung)).setPriority(1).build());
+            }
+
+            try (LeaderLink link = link(replica)) {
+                assertThat(link.send(new BarrierCommand(1, 1), peers, "n2").join())
+                        .isInstanceOf(Answer.Done.class);
+            }
+            try (LeaderLink link = link(replica)) {
+                List<RaftPeer> alone = List.of(peer("n2", port));
+                assertThat(link.send(new BarrierCommand(1, 2), alone, "").join())
+                        .as("without a known leader")
+                        .isInstanceOf(Answer.Done.class);
+            }
+        }
+    }
+
+    private static LeaderLink link(GroupReplica replica) {
+        return new LeaderLink(
+                0,
+                new PeerCapabilities(),
+                peers -> PeerClient.ordering(replica.groupId(), peers, ServerTls.OFF));
     }
 
     private static RaftPeer peer(String id, PeerPort port) {

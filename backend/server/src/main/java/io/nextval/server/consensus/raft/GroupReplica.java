@@ -223,7 +223,7 @@ public final class GroupReplica implements AutoCloseable {
         return d == null
                 ? CompletableFuture.failedFuture(
                         new GroupUnavailableException(group, "does not exist on this node yet"))
-                : link.send(command, voters());
+                : link.send(command, voters(), ObservedLeader.of(d));
     }
 
     /** The voters with their addresses. */

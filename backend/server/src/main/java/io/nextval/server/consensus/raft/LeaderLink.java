@@ -74,11 +74,13 @@ final class LeaderLink implements AutoCloseable {
      * Has the command applied; fails if no leader was found, in which case it still may be. A
      * caller that stops waiting should complete or cancel the future: a command that is still
      * queued is then dropped, and does not delay its own retry.
+     *
+     * @param leader the id of the peer that this node believes to lead; empty for none
      */
-    CompletableFuture<Answer> send(Command command, Collection<RaftPeer> peers) {
+    CompletableFuture<Answer> send(Command command, Collection<RaftPeer> peers, String leader) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         try {
-            senders.execute(() -> deliver(command, peers, answer));
+            senders.execute(() -> deliver(command, peers, leader, answer));
         } catch (RejectedExecutionException e) {
             answer.completeExceptionally(
                     new GroupUnavailableException(group, "has too many requests waiting"));
@@ -128,12 +130,21 @@ final class LeaderLink implements AutoCloseable {
     }
 
     private void deliver(
-            Command command, Collection<RaftPeer> peers, CompletableFuture<Answer> answer) {
+            Command command,
+            Collection<RaftPeer> peers,
+            String leader,
+            CompletableFuture<Answer> answer) {
         if (answer.isDone()) {
             return;
         }
+        RaftPeerId first =
+                peers.stream()
+                        .map(RaftPeer::getId)
+                        .filter(id -> id.toString().equals(leader))
+                        .findFirst()
+                        .orElse(null);
         try {
-            answer.complete(call(peers, client -> client.submit(command)));
+            answer.complete(call(peers, client -> client.submit(command, first)));
         } catch (IOException | RuntimeException e) {
             answer.completeExceptionally(
                     new GroupUnavailableException(

@@ -12,13 +12,17 @@ import io.nextval.server.state.Answer;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A client of the peers' Raft ports: of the catalog while a node starts, or of any group for as
@@ -39,7 +44,13 @@ public final class PeerClient implements AutoCloseable {
     private static final TimeDuration REQUEST_TIMEOUT =
             TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS);
 
+    private final RaftGroupId group;
     private final RaftClient client;
+
+    /** For the requests that bypass {@link #client}, whose call ids are its own. */
+    private final ClientId direct = ClientId.randomId();
+
+    private final AtomicLong calls = new AtomicLong();
 
     PeerClient(RaftGroupId group, List<RaftPeer> peers, ServerTls tls) {
         this(group, peers, tls, RaftSettings.client());
@@ -68,6 +79,7 @@ public final class PeerClient implements AutoCloseable {
             Collection<RaftPeer> peers,
             ServerTls tls,
             RaftProperties properties) {
+        this.group = group;
         this.client =
                 RaftClient.newBuilder()
                         .setRaftGroup(RaftGroup.valueOf(group, peers))
@@ -149,14 +161,33 @@ public final class PeerClient implements AutoCloseable {
     /**
      * Has a command applied by the group, wherever its leader is.
      *
+     * @param leader the member to ask first, if this node knows one. Ratis' client would guess, and
+     *     lose a timeout on each member that does not answer
      * @throws IOException if no leader could be reached, or if it is not known what became of it
      */
-    Answer submit(Command command) throws IOException {
-        RaftClientReply reply = client.io().send(PeerRequests.submit(command));
+    Answer submit(Command command, @Nullable RaftPeerId leader) throws IOException {
+        Message message = PeerRequests.submit(command);
+        RaftClientReply reply = leader == null ? null : sendTo(leader, message);
+        if (reply == null || reply.getNotLeaderException() != null) {
+            reply = client.io().send(message);
+        }
         if (!reply.isSuccess()) {
             throw new IOException(String.valueOf(reply.getException()));
         }
         return PeerRequests.answerTo(command, reply.getMessage());
+    }
+
+    private RaftClientReply sendTo(RaftPeerId member, Message message) throws IOException {
+        return client.getClientRpc()
+                .sendRequest(
+                        RaftClientRequest.newBuilder()
+                                .setClientId(direct)
+                                .setCallId(calls.incrementAndGet())
+                                .setServerId(member)
+                                .setGroupId(group)
+                                .setMessage(message)
+                                .setType(RaftClientRequest.writeRequestType())
+                                .build());
     }
 
     /**
