@@ -159,7 +159,7 @@ public enum ServerLimits {
     RESULT_BYTES(12 << 20, "bytes of a query's result", SqlState.PROGRAM_LIMIT),
 
     QUERY_BYTES(64 << 20, "bytes of rows that a query sorts or joins", SqlState.PROGRAM_LIMIT),
-    PLAN_MILLIS(5_000, "milliseconds to plan a query", SqlState.TOO_COMPLEX),
+    PLAN_MILLIS(5_000, "milliseconds of processor time to plan a query", SqlState.TOO_COMPLEX),
 
     /** Queries about the catalog never keep numbers waiting. */
     QUERIES_RUNNING(64, "running or queued queries", SqlState.INSUFFICIENT_RESOURCES),

@@ -47,7 +47,7 @@ final class PlanCache {
     private final Maker maker;
 
     PlanCache() {
-        this(System::nanoTime);
+        this(PlanDeadline::processorNanos);
     }
 
     /**
@@ -114,7 +114,7 @@ final class PlanCache {
 
     /** Returns the logical plan of a query, not kept; views that do not exist are refused first. */
     static LogicalPlan logical(Query query, String schema) throws SqlException {
-        return logical(query, schema, System::nanoTime);
+        return logical(query, schema, PlanDeadline::processorNanos);
     }
 
     private static LogicalPlan logical(Query query, String schema, LongSupplier nanoTime)

@@ -2,6 +2,8 @@ package io.nextval.server.query.value;
 
 import io.nextval.sql.SqlState;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.function.LongSupplier;
 
 /**
@@ -9,6 +11,8 @@ import java.util.function.LongSupplier;
  * calls of ours looks here.
  */
 public final class PlanDeadline {
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
     private final long millis;
     private final LongSupplier nanoTime;
     private final long endNanos;
@@ -17,6 +21,16 @@ public final class PlanDeadline {
         this.millis = millis;
         this.nanoTime = nanoTime;
         this.endNanos = nanoTime.getAsLong() + millis * 1_000_000;
+    }
+
+    /**
+     * The clock for planning: the processor time of this thread, if the JVM measures it. A query is
+     * not too complex because the machine is busy, or the node was paused.
+     */
+    public static long processorNanos() {
+        long used =
+                THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : -1;
+        return used < 0 ? System.nanoTime() : used;
     }
 
     /**

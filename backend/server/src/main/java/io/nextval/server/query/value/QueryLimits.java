@@ -32,7 +32,7 @@ public final class QueryLimits {
     /** Longest time that a query may run over its rows; then it is 57014. */
     public static final long RUN_MILLIS_MAX = ServerLimits.QUERY_MILLIS.value();
 
-    /** Longest time that planning a query may take; then it is 54001. */
+    /** Most processor time that planning a query may take; then it is 54001. */
     public static final long PLAN_MILLIS_MAX = ServerLimits.PLAN_MILLIS.value();
 
     /**
