@@ -39,6 +39,7 @@ public final class PartialPartition {
     private final TransferCandidates transferCandidates;
     private final Map<String, Long> failedNanos = new ConcurrentHashMap<>();
     private long moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
+    private boolean announced;
 
     public PartialPartition(RaftNode raft, TransferCandidates transferCandidates) {
         this.raft = raft;
@@ -51,6 +52,10 @@ public final class PartialPartition {
                 || raft.diskOverdue()
                 || raft.replicas().stream().noneMatch(GroupReplica::leading)) {
             moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
+            announced = false;
+        } else if (!announced) {
+            transferCandidates.announceSurvey();
+            announced = true;
         } else if (System.nanoTime() - moveNotBefore >= 0) {
             List<String> connected =
                     transferCandidates.connected().stream()

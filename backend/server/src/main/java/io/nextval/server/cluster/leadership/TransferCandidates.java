@@ -109,6 +109,14 @@ public final class TransferCandidates {
     }
 
     /**
+     * Has the other nodes start their {@linkplain VoterReachability probes}. Without them, each
+     * answers no to the first call of {@link #connected}.
+     */
+    void announceSurvey() {
+        var unused = others.ask(PeerStatusExchange.WHICH_LEADS, ANSWER_MILLIS);
+    }
+
+    /**
      * The other nodes that hear a leader and reach a quorum in every group. Blocks for up to a
      * second.
      */
