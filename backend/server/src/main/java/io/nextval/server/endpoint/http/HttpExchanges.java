@@ -173,6 +173,9 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Any thread. */
     private void send(ChannelHandlerContext context, HttpReply answer, boolean stays) {
+        if (context.executor().isShuttingDown()) {
+            return; // the connection closes with its event loop, and Netty would log an error
+        }
         DefaultFullHttpResponse response =
                 new DefaultFullHttpResponse(
                         HttpVersion.HTTP_1_1,
