@@ -40,7 +40,7 @@ final class Schedule {
 
     /** A light load leaves the processors to the nodes; a fault meets a burst of calls. */
     private static final long PAUSE_NANOS =
-            TimeUnit.MILLISECONDS.toNanos(Long.getLong("faults.pauseMillis", 80));
+            TimeUnit.MILLISECONDS.toNanos(Long.getLong("faults.pauseMillis", 160));
 
     private static final long BURST_PAUSE_NANOS = 100_000;
     private static final long BURST_MILLIS = 150;

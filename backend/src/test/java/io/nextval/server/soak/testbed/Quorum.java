@@ -19,16 +19,22 @@ import java.util.Map;
  */
 public final class Quorum {
     /**
-     * A node accepts connections long before it has replayed its logs and compiled its code, and
-     * all nodes that start together share this machine's processors.
+     * A node accepts connections long before it has replayed its logs and compiled its code. This
+     * is for a node with a core of its own; nodes that start together share this machine's cores.
      */
-    public static final Duration START_ALLOWANCE = Duration.ofSeconds(10);
+    private static final Duration START_ALLOWANCE = Duration.ofSeconds(10);
+
+    private static final int CORES = Runtime.getRuntime().availableProcessors();
 
     private final Map<String, Integer> impairments = new HashMap<>();
     private final List<HealthySpan> spans = new ArrayList<>();
     private int size;
     private boolean healthy = true;
     private long sinceNanos = System.nanoTime();
+    private long regainedNanos;
+
+    /** The nodes that were started since the quorum was last lost. */
+    private int started;
 
     Quorum(int size) {
         this.size = size;
@@ -53,13 +59,15 @@ public final class Quorum {
 
     /**
      * As {@link #restore}, for nodes that were just started. If the quorum depends on them, it
-     * counts as healthy only after {@link #START_ALLOWANCE}.
+     * counts as healthy only after {@link #START_ALLOWANCE} times the starting nodes per core.
      */
     public void restoreStarted(List<NodeProcess> nodes) {
         boolean lost = !healthy;
         restore(nodes);
-        if (lost && healthy) {
-            sinceNanos += START_ALLOWANCE.toNanos();
+        started += nodes.size();
+        if (healthy && (lost || System.nanoTime() - sinceNanos < 0)) {
+            sinceNanos =
+                    regainedNanos + START_ALLOWANCE.toNanos() * Math.max(started, CORES) / CORES;
         }
     }
 
@@ -97,6 +105,9 @@ public final class Quorum {
             long now = System.nanoTime();
             if (healthy) {
                 spans.add(new HealthySpan(sinceNanos, now));
+                started = 0;
+            } else {
+                regainedNanos = now;
             }
             healthy = !healthy;
             sinceNanos = now;
