@@ -84,6 +84,7 @@ final class DemoFaultIT {
     }
 
     @Test
+    @Extended
     void losesNoNumberWhenTheLeaderIsKilledAndRestartedOnFixedPorts() throws Exception {
         int port = freePortRange();
         Path data = directory.resolve("data");

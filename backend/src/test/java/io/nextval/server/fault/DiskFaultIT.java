@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.FaultyMachine.Disk;
 import io.nextval.testkit.Health;
@@ -101,6 +102,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Extended
     void slowDisksKeepServingAndSoDoDisksThatAllHangAndRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -126,6 +128,7 @@ class DiskFaultIT {
     }
 
     @Test
+    @Extended
     void aLeaderWhoseDiskFailsOrIsFullStopsAndStartsAgainAfterTheRepair() throws Exception {
         TestCluster cluster = start(3);
         int group = cluster.groupOf("orders");
@@ -151,6 +154,7 @@ class DiskFaultIT {
 
     /** Ratis renames its file of term and vote into place even if it could not write it. */
     @Test
+    @Extended
     void nodesWhoseDisksFillUpDuringAnElectionStartAgain() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();

@@ -113,6 +113,7 @@ class KeysFaultIT {
     }
 
     @Test
+    @Extended
     void aClusterWithAnOlderNodeRefusesThemAndTheOlderDriverGetsThemLater() throws Exception {
         Optional<Distribution> given = Distribution.firstRelease();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");

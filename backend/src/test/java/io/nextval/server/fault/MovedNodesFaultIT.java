@@ -49,6 +49,7 @@ class MovedNodesFaultIT {
     }
 
     @Test
+    @Extended
     void allNodesFindEachOtherWhereTheirPeersSay() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

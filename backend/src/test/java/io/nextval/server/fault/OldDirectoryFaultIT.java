@@ -46,6 +46,7 @@ class OldDirectoryFaultIT {
 
     /** The others remember what the node had, after they were all restarted too. */
     @Test
+    @Extended
     void refusesACopyThatWasTakenWhileTheNodeRan() throws Exception {
         recorder.plan("copy refused");
         TestCluster cluster = cluster();

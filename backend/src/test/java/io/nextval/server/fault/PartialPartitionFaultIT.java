@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.Link;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 /** Every group keeps its quorum, but the catalog's leader cannot reach the leader of a group. */
 @Timeout(240)
 @Tag("thorough")
+@Extended
 class PartialPartitionFaultIT {
     /** Far less than the partition lasts, which is for ever. */
     private static final String PATIENCE = "?retryTimeout=20000";

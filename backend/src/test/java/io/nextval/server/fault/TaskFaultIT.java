@@ -35,6 +35,7 @@ class TaskFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
+    @Extended
     void multiDropsAreAllOrNothingAndAnsweredOnceWhenTheCatalogsLeaderIsKilled() throws Exception {
         TestCluster cluster = clusters.start(3);
         String url = cluster.url();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.GroupClient;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -110,6 +111,7 @@ class TicketFaultIT {
     }
 
     @Test
+    @Extended
     void returnsTheSameValueFromANodeThatWasRestoredFromASnapshot() throws Exception {
         Seed.next("ticket after snapshot install");
         TestCluster cluster =

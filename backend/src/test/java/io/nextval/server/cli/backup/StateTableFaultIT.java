@@ -135,6 +135,7 @@ final class StateTableFaultIT {
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Extended
     void upgrade(Optional<Distribution> release) throws Exception {
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(1);

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.nextval.testkit.Extended;
+
 import org.apache.commons.dbcp2.BasicDataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +56,7 @@ final class LostClusterIT {
     }
 
     @Test
+    @Extended
     void dbcp2SaysItWhenTheDriverHasTriedForLongEnough() throws SQLException {
         try (BasicDataSource pool = new BasicDataSource()) {
             pool.setUrl(node.url() + "?retryTimeout=3000");

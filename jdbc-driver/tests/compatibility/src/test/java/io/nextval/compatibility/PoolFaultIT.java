@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
@@ -43,6 +44,7 @@ final class PoolFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
+    @Extended
     void noErrorReachesTheApplicationWhateverHappensToTheNodes() throws Exception {
         TestCluster cluster = clusters.start(3);
         int group;

@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
@@ -32,6 +33,7 @@ import java.util.TreeMap;
 @Timeout(180)
 @EnabledOnOs(OS.LINUX)
 @Tag("thorough")
+@Extended
 final class SharedSocketFaultIT {
     private static final int CONNECTIONS = 200;
     private static final int SEQUENCES = 12;

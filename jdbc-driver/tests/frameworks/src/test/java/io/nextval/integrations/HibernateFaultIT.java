@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
@@ -28,6 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Hibernate inserts into PostgreSQL through the wrapping driver while the cluster fails over. */
 @Timeout(240)
 @Tag("thorough")
+@Extended
 final class HibernateFaultIT {
     private static final int WRITERS = 4;
     private static final int ROWS_EACH = 3;

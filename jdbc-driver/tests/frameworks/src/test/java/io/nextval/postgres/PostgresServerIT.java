@@ -3,6 +3,7 @@ package io.nextval.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.nextval.testkit.Extended;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.Tag;
@@ -22,6 +23,7 @@ import java.util.List;
 /** The server of the tests themselves, when something else has its port. */
 @Timeout(180)
 @Tag("thorough")
+@Extended
 final class PostgresServerIT {
     private static final Duration SHORT = Duration.ofSeconds(2);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.TestCluster;
 
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 /** {@code nextval import} whose cluster dies under it. */
 @Timeout(400)
 @Tag("thorough")
+@Extended
 final class LostClusterFaultIT {
     /** How many sequences come before and behind the one at which the nodes are killed. */
     private static final int EACH = 20;

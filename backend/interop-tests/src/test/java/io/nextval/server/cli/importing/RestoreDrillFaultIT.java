@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -33,6 +34,7 @@ import java.util.UUID;
  */
 @Timeout(300)
 @Tag("thorough")
+@Extended
 final class RestoreDrillFaultIT {
     private static final Path MANUAL =
             Path.of(System.getProperty("basedir", ""), "../../docs/keys.md");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -26,6 +27,7 @@ import java.util.Objects;
 /** {@code /actuator/health} over a pool of Nextval while servers fail and return. */
 @Timeout(240)
 @Tag("thorough")
+@Extended
 final class HealthFaultIT {
     private static final String DB = "/actuator/health/db";
     private static final String ORDERS = "/actuator/health/orders";
