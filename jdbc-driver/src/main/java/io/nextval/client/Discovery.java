@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ final class Discovery {
     private long refreshedNanos = System.nanoTime() - REFRESH_NANOS_MIN;
     private long balancedNanos = refreshedNanos;
     private @Nullable Exchange polled;
+    private @Nullable Node lastAsked;
 
     Discovery(Cluster cluster, ClientSettings settings) {
         this.cluster = cluster;
@@ -165,11 +167,17 @@ final class Discovery {
         }
     }
 
-    /** Of those that are connected; a node that is not listed may be one that was found anew. */
+    /**
+     * Asks the connected nodes until one answers, and begins with another each time: a node that is
+     * cut off from its peers still answers, but knows nothing of later moves and elections.
+     */
     private boolean askAround(@Nullable Node except, Deadline deadline) {
-        for (Node node : cluster.nodes()) {
+        List<Node> nodes = new ArrayList<>(cluster.nodes());
+        Collections.rotate(nodes, -1 - nodes.indexOf(lastAsked));
+        for (Node node : nodes) {
             Link link = node.openLink();
             if (link != null && node != except && !node.isSilent()) {
+                lastAsked = node;
                 long wait = Math.max(settings.answerTimeoutMillis() / 4, 100);
                 if (ask(link, System.nanoTime() + wait * 1_000_000L, deadline)) {
                     return true;

@@ -12,6 +12,7 @@ import io.nextval.client.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
+import io.nextval.wire.GetTopology;
 import io.nextval.wire.Goodbye;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
@@ -251,6 +252,23 @@ class RetryTest {
         assertThat(cluster.node(0).requests(Next.class))
                 .extracting(next -> next.ticket().call())
                 .containsExactly(2L, 3L);
+    }
+
+    /** A node that is cut off from its peers still answers, with the slot map that it last knew. */
+    @Test
+    void asksAnotherNodeIfTheFirstDoesNotKnowOfTheMove() throws Exception {
+        ScriptedNode informed = cluster.node(1);
+        cluster.leader(1);
+        assertThat(orders.next(SECONDS_20)).isEqualTo(2);
+        int asked = informed.requests(GetTopology.class).size();
+        informed.script(
+                request ->
+                        request instanceof Next
+                                        && informed.requests(GetTopology.class).size() == asked
+                                ? new Say(new Redirect(RedirectReason.MOVED, 1, ""))
+                                : new Obey());
+
+        assertThat(orders.next(SECONDS_20)).isEqualTo(3);
     }
 
     @Test
