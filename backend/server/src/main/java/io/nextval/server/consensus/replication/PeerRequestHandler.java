@@ -125,6 +125,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             case INSTALL_SNAPSHOT -> {
                 InstallSnapshotRequestProto request =
                         InstallSnapshotRequestProto.parseFrom(message);
+                heard(request);
                 runWriting(
                         context,
                         call,
@@ -162,6 +163,17 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             case QUESTION -> {
                 String question = StringValue.parseFrom(message).getValue();
                 run(context, call, number, () -> StringValue.of(port.answer(question)));
+            }
+        }
+    }
+
+    /** A member that lacks a snapshot gets no entries and no heartbeats, only its chunks. */
+    private void heard(InstallSnapshotRequestProto request) {
+        RaftRpcRequestProto from = request.getServerRequest();
+        if (LeaderExitDetector.hasIds(from)) {
+            RaftGroupId group = RaftGroupId.valueOf(from.getRaftGroupId().getId());
+            if (entries.ready(group)) {
+                silent.heard(group);
             }
         }
     }

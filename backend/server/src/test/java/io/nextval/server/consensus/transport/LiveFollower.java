@@ -18,6 +18,8 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.ClientId;
@@ -157,6 +159,28 @@ public final class LiveFollower implements Closeable {
                         AppendEntriesReplyProto.parser(),
                         LIMIT_MILLIS)
                 .getResult();
+    }
+
+    /** Asks for its vote on behalf of a candidate whose log ends at this index of term 1. */
+    public boolean grants(String candidate, long term, long lastIndex, boolean preVote)
+            throws IOException {
+        RequestVoteRequestProto question =
+                RequestVoteRequestProto.newBuilder()
+                        .setServerRequest(
+                                entries(1, 0, 0).getServerRequest().toBuilder()
+                                        .setRequestorId(ByteString.copyFromUtf8(candidate)))
+                        .setCandidateTerm(term)
+                        .setCandidateLastEntry(
+                                TermIndexProto.newBuilder().setTerm(1).setIndex(lastIndex))
+                        .setPreVote(preVote)
+                        .build();
+        return leader.ask(
+                        PeerCall.REQUEST_VOTE,
+                        question,
+                        RequestVoteReplyProto.parser(),
+                        LIMIT_MILLIS)
+                .getServerReply()
+                .getSuccess();
     }
 
     /** Entries of a term, none for a heartbeat. Only entry 0 may be of an earlier term. */
