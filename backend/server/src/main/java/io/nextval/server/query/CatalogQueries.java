@@ -299,9 +299,7 @@ public final class CatalogQueries implements AutoCloseable {
                     SqlState.INSUFFICIENT_RESOURCES, "the query engine is busy with other queries");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new QueryException(
-                    SqlState.QUERY_CANCELED,
-                    "canceling statement because the node is shutting down");
+            throw QueryException.shuttingDown();
         }
     }
 

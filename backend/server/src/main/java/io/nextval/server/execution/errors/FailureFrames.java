@@ -25,9 +25,10 @@ public final class FailureFrames {
         return new Failure(sqlState, Retry.NEVER, message, "", "", 0);
     }
 
+    /** A statement's error is final, unless this node could not begin to run it. */
     public static Failure of(SqlException e) {
-        return new Failure(
-                e.sqlState(), Retry.NEVER, e.getMessage(), e.detail(), e.hint(), e.position());
+        Retry retry = e.sqlState().equals(SqlState.CANNOT_CONNECT_NOW) ? Retry.SAFE : Retry.NEVER;
+        return new Failure(e.sqlState(), retry, e.getMessage(), e.detail(), e.hint(), e.position());
     }
 
     /** The statement asks for too many values; nothing was drawn. */

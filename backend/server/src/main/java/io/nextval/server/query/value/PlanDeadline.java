@@ -36,7 +36,7 @@ public final class PlanDeadline {
     /**
      * Does nothing while there is time.
      *
-     * @throws QueryException 54001 after that, 57014 if the thread was interrupted
+     * @throws QueryException 54001 after that, 57P03 if the thread was interrupted
      */
     public void check() {
         if (nanoTime.getAsLong() - endNanos > 0) {
@@ -46,9 +46,7 @@ public final class PlanDeadline {
                     "read fewer tables, columns or expressions at once");
         }
         if (Thread.currentThread().isInterrupted()) {
-            throw new QueryException(
-                    SqlState.QUERY_CANCELED,
-                    "canceling statement because the node is shutting down");
+            throw QueryException.shuttingDown();
         }
     }
 }

@@ -57,6 +57,11 @@ public final class QueryException extends ValueException {
         return new QueryException(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported");
     }
 
+    /** Returns the error for an interrupted thread. Another node can run the query. */
+    public static QueryException shuttingDown() {
+        return new QueryException(SqlState.CANNOT_CONNECT_NOW, "the node is shutting down");
+    }
+
     /** A relation that a value of the query names, and that does not exist. */
     public static QueryException missing(QualifiedName name) {
         String message = "relation \"" + Texts.shorten(name.toSql()) + "\" does not exist";

@@ -3,6 +3,11 @@ package io.nextval.server.query.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import io.nextval.server.execution.errors.FailureFrames;
+import io.nextval.wire.Failure;
+import io.nextval.wire.Retry;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +26,20 @@ final class PlanDeadlineTest {
         assertThat(new CountDownLatch(1).await(2 * LIMIT_MILLIS, TimeUnit.MILLISECONDS)).isFalse();
 
         assertThatCode(deadline::check).doesNotThrowAnyException();
+    }
+
+    /** A node interrupts its query threads when it stops. */
+    @Test
+    void theDriverMayRetryAtAnotherNodeAfterAnInterrupt() {
+        PlanDeadline deadline = new PlanDeadline(60_000, PlanDeadline::processorNanos);
+
+        Thread.currentThread().interrupt();
+        QueryException stopped = catchThrowableOfType(QueryException.class, deadline::check);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(FailureFrames.of(stopped.toSqlException("")))
+                .extracting(Failure::sqlState, Failure::retry)
+                .containsExactly("57P03", Retry.SAFE);
     }
 
     @Test
