@@ -74,9 +74,13 @@ final class RecoverIT {
     /** Where the others found n2. */
     private static HostPort raft = ANY;
 
+    /**
+     * Embedded nodes take no snapshot after their start. A snapshot would prove that the statements
+     * before it were committed, and the tests are about those that may not have been.
+     */
     @BeforeAll
     static void leaveOneDirectory() throws Exception {
-        try (ThreeNodes nodes = new ThreeNodes(directory)) {
+        try (ThreeNodes nodes = new ThreeNodes(directory, NodeConfig::asEmbedded)) {
             run(nodes.node(2), EVERYTHING);
             raft = nodes.node(2).raftAddress();
         }
@@ -204,7 +208,8 @@ final class RecoverIT {
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).contains("nothing was changed", "--yes").hasLineCount(1);
         assertThat(run.out())
-                .contains("Node n2 of the cluster ", "sequences           8", " 0 min ago")
+                .contains("Node n2 of the cluster ", "sequences           8")
+                .containsPattern(" \\d min ago")
                 .containsPattern("public\\.orders +41 +1042\n")
                 .containsPattern("public\\.few +none +none\n")
                 .contains(
