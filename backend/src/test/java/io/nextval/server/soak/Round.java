@@ -91,7 +91,7 @@ record Round(
             History history =
                     new History(
                             seed, rules, recorded.operations(), List.of(), bed.quorum().spans());
-            Report report = HistoryChecker.check(history, Schedule.SILENCE_MAX, observed);
+            Report report = HistoryChecker.check(history, Schedule::silenceMax, observed);
             return new Round(
                     size,
                     begin,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Patience;
 import io.nextval.server.soak.testbed.Testbed;
+import io.nextval.server.soak.workloads.Load;
 import io.nextval.testkit.history.HistoryRecorder;
 
 import java.time.Duration;
@@ -28,6 +29,12 @@ import java.util.function.Predicate;
 final class Schedule {
     /** The liveness bound: the longest silence of a sequence while a quorum is healthy. */
     static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+
+    /**
+     * The bound for a DDL statement. One that spans groups queues behind moves and renames, and
+     * then needs several commits in a row, each of which may meet an election.
+     */
+    static final Duration DDL_SILENCE_MAX = Duration.ofSeconds(30);
 
     private static final int HOLD_MILLIS_MIN = 500;
     private static final int HOLD_MILLIS_MAX = 5_000;
@@ -70,6 +77,10 @@ final class Schedule {
         this.deck = deck;
         this.history = history;
         this.busySequences = busySequences;
+    }
+
+    static Duration silenceMax(String sequence) {
+        return sequence.equals(Load.DDL) ? DDL_SILENCE_MAX : SILENCE_MAX;
     }
 
     /** The pause between two calls of a client. Any thread. */
@@ -195,7 +206,7 @@ final class Schedule {
         if (bed.quorum().spare() >= 0) {
             millis += longer ? LONG_HOLD_MILLIS : 0;
             Patience.hold(HOLD_MILLIS_MIN);
-            awaitAnswers(SILENCE_MAX.plusSeconds(2));
+            awaitAnswers(DDL_SILENCE_MAX.plusSeconds(2));
         }
         Patience.hold(millis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
     }

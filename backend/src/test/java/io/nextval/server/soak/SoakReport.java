@@ -3,10 +3,12 @@ package io.nextval.server.soak;
 import io.nextval.server.soak.faults.FaultKind;
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Tally;
+import io.nextval.server.soak.workloads.Load;
 import io.nextval.testkit.history.Outcome;
 import io.nextval.testkit.history.Report;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,18 +59,25 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
     }
 
     String headline() {
-        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s)"
+        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s), of DDL %.1f s (bound %d s)"
                 .formatted(
                         verdict(),
                         seed,
                         rounds.stream().mapToInt(round -> round.answersPerSecond().size()).sum(),
                         rounds.stream().mapToLong(r -> r.report().count(Outcome.DEFINITE)).sum(),
-                        rounds.stream()
-                                        .mapToLong(r -> r.report().longestSilence().toMillis())
-                                        .max()
-                                        .orElse(0)
-                                / 1e3,
-                        Schedule.SILENCE_MAX.toSeconds());
+                        longestSeconds(sequence -> !sequence.equals(Load.DDL)),
+                        Schedule.SILENCE_MAX.toSeconds(),
+                        longestSeconds(Load.DDL::equals),
+                        Schedule.DDL_SILENCE_MAX.toSeconds());
+    }
+
+    private double longestSeconds(Predicate<String> sequences) {
+        return rounds.stream()
+                .flatMap(round -> round.report().silences().entrySet().stream())
+                .filter(silence -> sequences.test(silence.getKey()))
+                .mapToDouble(silence -> silence.getValue().toMillis() / 1e3)
+                .max()
+                .orElse(0);
     }
 
     String transfers() {

@@ -18,7 +18,7 @@ import java.util.Random;
  * is executed twice or not at all.
  *
  * <p>The history has no DDL. So each statement is recorded as the next number of an imaginary
- * sequence, which puts it under the liveness bound like any other call.
+ * sequence, which puts it under a liveness bound.
  */
 final class DdlLoad implements Load {
     /** The statements, each with the number that a draw after it must get, or 0 for no draw. */
@@ -38,7 +38,7 @@ final class DdlLoad implements Load {
 
     @Override
     public List<SequenceRule> create(Testbed bed) {
-        return List.of(SequenceRule.ascending("ddl"));
+        return List.of(SequenceRule.ascending(DDL));
     }
 
     @Override
@@ -48,7 +48,7 @@ final class DdlLoad implements Load {
 
     private void step(Session session) throws SQLException {
         Map.Entry<String, Integer> step = LIFE.get(statements++ % LIFE.size());
-        HistoryRecorder.Call call = session.history().invoke("ddl", 1);
+        HistoryRecorder.Call call = session.history().invoke(DDL, 1);
         session.execute(step.getKey());
         call.granted(Range.of(statements));
         if (step.getValue() != 0) {

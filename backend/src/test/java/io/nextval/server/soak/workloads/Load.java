@@ -15,6 +15,9 @@ import java.util.Random;
  * retries for longer than any fault lasts.
  */
 public interface Load {
+    /** The imaginary sequence under which the history records DDL statements. */
+    String DDL = "ddl";
+
     /** New instances of all workloads, for one cluster. */
     static List<Load> all() {
         return List.of(

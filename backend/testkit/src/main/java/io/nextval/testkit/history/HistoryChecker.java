@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Decides whether a recorded history keeps the promises. O(n log n) in the number of operations: a
@@ -27,21 +28,23 @@ public final class HistoryChecker {
 
     /** Checks everything. */
     public static Report check(History history) {
-        return check(history, SILENCE_MAX, List.of());
+        return check(history, sequence -> SILENCE_MAX, List.of());
     }
 
     /**
-     * Checks everything, with a tighter liveness bound.
+     * Checks everything, with tighter liveness bounds.
      *
+     * @param silenceMax the bound for each sequence, by its name
      * @param observed violations that no history shows, such as replicas that differ
      */
-    public static Report check(History history, Duration silenceMax, List<Violation> observed) {
+    public static Report check(
+            History history, Function<String, Duration> silenceMax, List<Violation> observed) {
         HistoryChecker checker = new HistoryChecker(history);
         observed.forEach(violation -> checker.findings.add(violation.kind(), violation.text()));
         return checker.run(silenceMax);
     }
 
-    private Report run(Duration silenceMax) {
+    private Report run(Function<String, Duration> silenceMax) {
         for (SequenceRule rule : history.rules()) {
             sequences
                     .computeIfAbsent(rule.sequence(), name -> new HashMap<>())
@@ -49,14 +52,14 @@ public final class HistoryChecker {
         }
         new Tickets(findings).fold(history.operations()).forEach(this::sort);
         sequences.forEach(this::checkSequence);
-        Duration silence = LivenessCheck.run(history, silenceMax, findings);
+        Map<String, Duration> silences = LivenessCheck.run(history, silenceMax, findings);
         return new Report(
                 history.seed(),
                 outcomes(),
                 findings.counts(),
                 findings.kept(),
                 history.faults(),
-                silence);
+                silences);
     }
 
     private void sort(Operation operation) {

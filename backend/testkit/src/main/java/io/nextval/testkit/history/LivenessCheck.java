@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -34,20 +35,24 @@ final class LivenessCheck {
         this.findings = findings;
     }
 
-    /** Checks each sequence, and returns the longest silence of any. */
-    static Duration run(History history, Duration limit, Findings findings) {
+    /** Checks each sequence against its limit, and returns the longest silence of each. */
+    static Map<String, Duration> run(
+            History history, Function<String, Duration> limits, Findings findings) {
         Map<String, List<Operation>> bySequence =
                 history.operations().stream()
                         .collect(
                                 Collectors.groupingBy(
                                         Operation::sequence, TreeMap::new, Collectors.toList()));
-        long longest = 0;
-        for (List<Operation> operations : bySequence.values()) {
-            LivenessCheck check = new LivenessCheck(operations, limit.toNanos(), findings);
-            history.healthy().forEach(check::run);
-            longest = Math.max(longest, check.longestNanos);
-        }
-        return Duration.ofNanos(longest);
+        Map<String, Duration> longest = new TreeMap<>();
+        bySequence.forEach(
+                (sequence, operations) -> {
+                    LivenessCheck check =
+                            new LivenessCheck(
+                                    operations, limits.apply(sequence).toNanos(), findings);
+                    history.healthy().forEach(check::run);
+                    longest.put(sequence, Duration.ofNanos(check.longestNanos));
+                });
+        return longest;
     }
 
     private void run(HealthySpan span) {
@@ -90,7 +95,9 @@ final class LivenessCheck {
                                     waiting.sequence(),
                                     waited / 1e9,
                                     Instant.now()
-                                            .minusNanos(System.nanoTime() - from)
+                                            .minusNanos(
+                                                    System.nanoTime()
+                                                            - Math.max(from, waiting.invokeNanos()))
                                             .truncatedTo(ChronoUnit.MILLIS)),
                     waiting);
         }

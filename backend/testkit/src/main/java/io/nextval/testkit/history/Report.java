@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The checker's verdict and its grounds. {@link #toString} is for a person.
  *
- * @param longestSilence of any one sequence while a quorum was healthy and a caller waited
+ * @param silences the longest of each sequence while a quorum was healthy and a caller waited
  */
 public record Report(
         long seed,
@@ -15,12 +15,13 @@ public record Report(
         Map<Violation.Kind, Long> counts,
         List<Violation> violations,
         List<Fault> faults,
-        Duration longestSilence) {
+        Map<String, Duration> silences) {
     public Report {
         outcomes = Map.copyOf(outcomes);
         counts = Map.copyOf(counts);
         violations = List.copyOf(violations);
         faults = List.copyOf(faults);
+        silences = Map.copyOf(silences);
     }
 
     /** The three verdicts. */
@@ -41,6 +42,11 @@ public record Report(
         boolean proven =
                 count(Outcome.DEFINITE) > 0 && faults.stream().allMatch(fault -> fault.times() > 0);
         return proven ? Verdict.HELD : Verdict.UNKNOWN;
+    }
+
+    /** The longest silence of any sequence. */
+    public Duration longestSilence() {
+        return silences.values().stream().max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
     /** Number of operations with an outcome, retries counted. */

@@ -232,8 +232,12 @@ class HistoryCheckerTest {
                         List.of(),
                         List.of(new HealthySpan(second, 30 * second)));
 
-        Report tight = HistoryChecker.check(history, Duration.ofSeconds(10), List.of());
-        Report loose = HistoryChecker.check(history, Duration.ofSeconds(11), List.of());
+        Report tight = HistoryChecker.check(history, name -> Duration.ofSeconds(10), List.of());
+        Report loose =
+                HistoryChecker.check(
+                        history,
+                        name -> Duration.ofSeconds(name.equals("orders") ? 11 : 10),
+                        List.of());
 
         assertThat(tight.counts()).containsOnlyKeys(Violation.Kind.LIVENESS);
         assertThat(loose.counts()).isEmpty();
