@@ -12,6 +12,7 @@ import org.testcontainers.utility.DockerImageName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -35,6 +36,9 @@ public final class NextvalCluster implements Startable {
     private static final String PASSWORD = "nextval";
     private static final int RAFT_PORT = 7651;
     private static final int NODES_MAX = 9;
+
+    /** All nodes start at once, and share the processors of the test's machine. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(2);
 
     private final Network network = Network.newNetwork();
     private final List<GenericContainer<?>> nodes = new ArrayList<>();
@@ -89,7 +93,9 @@ public final class NextvalCluster implements Startable {
                         .withCopyToContainer(
                                 Transferable.of(PASSWORD, 0444), NextvalContainer.PASSWORD_FILE)
                         .withExposedPorts(NextvalContainer.PORT, NextvalContainer.HEALTH_PORT)
-                        .waitingFor(Wait.forLogMessage(NextvalContainer.READY_LINE, 1));
+                        .waitingFor(
+                                Wait.forLogMessage(NextvalContainer.READY_LINE, 1)
+                                        .withStartupTimeout(STARTUP_TIMEOUT));
         node.setPortBindings(List.of(ports.get(index) + ":" + NextvalContainer.PORT));
         return node;
     }
