@@ -103,6 +103,30 @@ class DiskFaultIT {
 
     @Test
     @Extended
+    void aLeaderWithASlowDiskHandsItsGroupsToFasterNodes() throws Exception {
+        TestCluster cluster = start(3);
+        cluster.awaitLeadersWhereTheyBelong();
+        NodeProcess sick = cluster.leaderOf(cluster.groupOf("orders"));
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            callers.awaitAnswers(20);
+            callers.forgetWaits();
+
+            machine(sick).disk(Disk.SLOW);
+            await("the other nodes lead all groups")
+                    .during(Duration.ofSeconds(5))
+                    .atMost(PATIENCE)
+                    .until(() -> leadAllGroups(cluster, others(cluster, sick)));
+
+            machine(sick).disk(Disk.HEALTHY);
+            cluster.awaitLeadersWhereTheyBelong();
+            callers.assertWaitedAtMost(WAIT_MAX);
+        }
+        assertThat(sick.errors()).contains("the disk of this node is slow").doesNotContain(OVERDUE);
+    }
+
+    @Test
+    @Extended
     void slowDisksKeepServingAndSoDoDisksThatAllHangAndRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -114,6 +138,7 @@ class DiskFaultIT {
             callers.awaitAnswers(6);
             callers.assertWaitedAtMost(WAIT_MAX);
             assertThat(cluster.nodes()).noneMatch(node -> node.errors().contains(OVERDUE));
+            assertThat(cluster.nodes()).noneMatch(node -> node.errors().contains("node is slow"));
 
             machines.values().forEach(machine -> machine.disk(Disk.HUNG));
             await().during(Duration.ofSeconds(3))

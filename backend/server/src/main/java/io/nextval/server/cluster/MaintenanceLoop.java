@@ -5,6 +5,7 @@ import io.nextval.server.cluster.bootstrap.SlotAssigner;
 import io.nextval.server.cluster.directory.SnapshotScheduler;
 import io.nextval.server.cluster.leadership.LeaderBalancer;
 import io.nextval.server.cluster.leadership.PartialPartition;
+import io.nextval.server.cluster.leadership.SlowDisk;
 import io.nextval.server.cluster.leadership.TransferCandidates;
 import io.nextval.server.cluster.membership.GroupFailureCheck;
 import io.nextval.server.cluster.peers.FeatureDiscovery;
@@ -40,6 +41,7 @@ final class MaintenanceLoop implements AutoCloseable {
     private final NodeRegistration registration;
     private final SlotAssigner slots;
     private final PartialPartition partialPartition;
+    private final SlowDisk slowDisk;
     private final LeaderBalancer balancer;
     private final SnapshotScheduler snapshots;
     private final FeatureDiscovery features;
@@ -64,6 +66,7 @@ final class MaintenanceLoop implements AutoCloseable {
         this.registration = new NodeRegistration(raft, record, zone, fatal);
         this.slots = new SlotAssigner(raft);
         this.partialPartition = new PartialPartition(raft, transferCandidates);
+        this.slowDisk = new SlowDisk(raft, transferCandidates);
         this.balancer = new LeaderBalancer(raft, record.id(), transferCandidates);
         this.snapshots =
                 new SnapshotScheduler(
@@ -94,6 +97,7 @@ final class MaintenanceLoop implements AutoCloseable {
             registration.tick();
             slots.tick();
             partialPartition.tick();
+            slowDisk.tick();
             balancer.tick();
             snapshots.tick();
             features.tick();

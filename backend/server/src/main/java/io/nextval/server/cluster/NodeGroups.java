@@ -165,7 +165,12 @@ public final class NodeGroups implements AutoCloseable {
         raft = opened;
         port.announce(peerList(known));
         TransferCandidates transferCandidates =
-                new TransferCandidates(config.id(), others, opened.replicas(), opened::diskOverdue);
+                new TransferCandidates(
+                        config.id(),
+                        others,
+                        opened.replicas(),
+                        opened::diskOverdue,
+                        opened::diskSlow);
         port.answerWith(
                 new ControlRequestHandler(
                         () -> nodeIntroduction(incarnation),

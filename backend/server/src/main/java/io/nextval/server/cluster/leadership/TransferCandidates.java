@@ -31,14 +31,16 @@ public final class TransferCandidates {
     /** Enough to connect and ask over a slow link. */
     private static final long ANSWER_MILLIS = 800;
 
-    // The last word of an answer; older versions send neither, and ignore both.
+    // The words after the groups in an answer; older versions send none, and ignore all.
     private static final String CONNECTED = "connected";
     private static final String PARTIAL = "partial";
+    private static final String SLOW = "slow";
 
     private final PeerStatusExchange others;
     private final VoterReachability reachability;
     private final List<GroupReplica> groups;
     private final BooleanSupplier diskOverdue;
+    private final BooleanSupplier diskSlow;
     private volatile boolean warmedUp;
     private volatile long declineUntilNanos = System.nanoTime();
 
@@ -49,11 +51,13 @@ public final class TransferCandidates {
             String id,
             PeerStatusExchange others,
             List<GroupReplica> groups,
-            BooleanSupplier diskOverdue) {
+            BooleanSupplier diskOverdue,
+            BooleanSupplier diskSlow) {
         this.others = others;
         this.reachability = new VoterReachability(id, others);
         this.groups = groups;
         this.diskOverdue = diskOverdue;
+        this.diskSlow = diskSlow;
         others.answerWith(PeerStatusExchange.WHICH_LEADS, this::localStatus);
     }
 
@@ -79,10 +83,12 @@ public final class TransferCandidates {
                         && !diskOverdue.getAsBoolean()
                         && System.nanoTime() - declineUntilNanos >= 0;
         boolean connected = hearsAllLeaders() && groups.stream().allMatch(reachability::hasQuorum);
+        String health =
+                (connected ? CONNECTED : PARTIAL) + (diskSlow.getAsBoolean() ? " " + SLOW : "");
         return groups.stream()
                 .filter(replica -> reachability.hasQuorum(replica) && eligible && replica.keepsUp())
                 .map(replica -> " " + replica.group())
-                .collect(Collectors.joining("", "groups", " " + (connected ? CONNECTED : PARTIAL)));
+                .collect(Collectors.joining("", "groups", " " + health));
     }
 
     Survey survey() {
@@ -95,16 +101,30 @@ public final class TransferCandidates {
 
         /**
          * Whether a node reports that it can lead a group; a node of the first release always can.
-         * A node that cannot hear some leader is excluded, unless the same holds for this node.
+         * A node that cannot hear some leader, or has a slow disk, is excluded, unless the same
+         * holds for this node.
          */
         boolean canLead(String node, GroupReplica replica) {
+            List<String> words = answerOf(node);
+            return words.equals(List.of(""))
+                    || (words.contains(Integer.toString(replica.group()))
+                            && !(words.contains(PARTIAL) && hearsAllLeaders())
+                            && (!words.contains(SLOW) || diskSlow.getAsBoolean()));
+        }
+
+        /** Whether a node reports that it can lead a group, and that its disk is not slow. */
+        boolean canLeadFaster(String node, GroupReplica replica) {
+            List<String> words = answerOf(node);
+            return words.contains(Integer.toString(replica.group()))
+                    && words.contains(CONNECTED)
+                    && !words.contains(SLOW);
+        }
+
+        private List<String> answerOf(String node) {
             if (answers == null) {
                 answers = others.ask(PeerStatusExchange.WHICH_LEADS, ANSWER_MILLIS);
             }
-            List<String> words = words(node, answers.get(node));
-            return words.equals(List.of(""))
-                    || (words.contains(Integer.toString(replica.group()))
-                            && !(words.contains(PARTIAL) && hearsAllLeaders()));
+            return words(node, answers.get(node));
         }
     }
 

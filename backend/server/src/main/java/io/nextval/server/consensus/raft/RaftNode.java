@@ -425,6 +425,11 @@ public final class RaftNode implements AutoCloseable {
         return PeerRpcType.disk(server).overdue();
     }
 
+    /** Whether the latest fsync that was timed took several tenths of a second. Never blocks. */
+    public boolean diskSlow() {
+        return PeerRpcType.disk(server).slow();
+    }
+
     /**
      * Writes an entry to each idle group that this node leads, if its disk is overdue. The answers
      * of the followers show whether they can take over. Never blocks.

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Detects that this node's disk hangs or fails. Any thread; no method blocks.
+ * Detects that this node's disk is slow, hangs or fails. Any thread; no method blocks.
  *
  * <p><b>The probe.</b> Ratis calls fsync in several places that cannot be observed from outside, so
  * this class times an fsync of its own, on a small file next to the logs. It probes when a log has
@@ -42,6 +42,7 @@ public final class DiskWatch {
     private static final String PROBE_FILE = "disk-probe";
     private static final long TICK_MILLIS = LeaderSilenceDetector.TICK_MILLIS;
     private static final int FSYNC_TICKS_MAX = 15;
+    private static final int FAST_FSYNC_TICKS_MAX = 4;
     private static final int LOG_TICKS_MAX = 35;
     private static final int LOG_TICKS_BEFORE_PROBE = 2;
     private static final int IDLE_TICKS_BEFORE_PROBE = 10;
@@ -59,6 +60,7 @@ public final class DiskWatch {
     private volatile boolean probing;
     private volatile boolean stalled;
     private volatile boolean overdue;
+    private volatile boolean slow;
     private volatile boolean failed;
     private volatile boolean closed;
 
@@ -91,6 +93,13 @@ public final class DiskWatch {
     /** Whether the disk has stalled, and has not completed an fsync within the limit since. */
     public boolean overdue() {
         return overdue;
+    }
+
+    /**
+     * Whether the latest probe took 0.4 seconds or more. The disk is probed until one is faster.
+     */
+    public boolean slow() {
+        return slow;
     }
 
     /** The answer to a peer's call that needs the disk while it is stalled. */
@@ -140,6 +149,9 @@ public final class DiskWatch {
     private void tick() {
         boolean running = probing;
         boolean timely = !running && probeTicks > 0 && probeTicks <= FSYNC_TICKS_MAX;
+        if (probeTicks > 0 && (!running || probeTicks > FAST_FSYNC_TICKS_MAX)) {
+            slow = probeTicks > FAST_FSYNC_TICKS_MAX;
+        }
         probeTicks = running ? probeTicks + 1 : 0;
         int waitTicks = logTicks;
         stalled = probeTicks > FSYNC_TICKS_MAX || waitTicks > LOG_TICKS_MAX;
@@ -157,6 +169,7 @@ public final class DiskWatch {
         boolean due =
                 waitTicks >= LOG_TICKS_BEFORE_PROBE
                         || overdue
+                        || slow
                         || (hasPeers && idleTicks >= IDLE_TICKS_BEFORE_PROBE);
         if (due && !running && !failed) {
             probing = true;
