@@ -11,12 +11,21 @@ import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
 
 import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +39,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** A voter that becomes a learner closes its group and opens it again. */
+/**
+ * A group loads its state again: when a voter that becomes a learner reopens it, and when it
+ * installs a snapshot.
+ */
 @Timeout(120)
 class ReopenIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -89,6 +101,72 @@ class ReopenIT {
             assertThat(fatal.get(0).exitCode()).isEqualTo(StartupException.EXIT_DATA);
             assertThat(fatal.get(0)).hasMessageContainingAll("group 0", "is damaged");
         }
+    }
+
+    /** A log that seems shorter than a peer remembers it gets the directory refused for good. */
+    @Test
+    void theLogNeverSeemsShorterWhileASnapshotIsInstalled() throws Exception {
+        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
+                RaftNode node = open(port)) {
+            GroupReplica replica = node.replicas().get(0);
+            node.create(replica);
+            GroupStateMachine machine = write(replica);
+            LogEnd before = node.logEnd(replica);
+            LogEnd installed = new LogEnd(9, 999);
+            CountDownLatch watching = new CountDownLatch(1);
+            CompletableFuture<LogEnd> shortest =
+                    CompletableFuture.supplyAsync(
+                            () -> {
+                                watching.countDown();
+                                while (true) {
+                                    TermIndex applied = machine.getLastAppliedTermIndex();
+                                    LogEnd end = node.logEnd(replica);
+                                    if (!end.reaches(before)
+                                            || (applied != null
+                                                    && applied.getIndex() >= installed.index())) {
+                                        return end;
+                                    }
+                                }
+                            });
+            watching.await();
+
+            var unused =
+                    Objects.requireNonNull(replica.division())
+                            .getRaftServer()
+                            .installSnapshot(snapshot(replica, installed));
+
+            assertThat(node.logEnd(replica)).matches(end -> end.reaches(installed));
+            assertThat(shortest.get()).matches(end -> end.reaches(installed));
+        }
+    }
+
+    /** The only chunk of a snapshot from a leader n2. */
+    private static InstallSnapshotRequestProto snapshot(GroupReplica replica, LogEnd at)
+            throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        replica.state().beginSnapshot().writeTo((piece, length) -> out.write(piece, 0, length));
+        byte[] state = out.toByteArray();
+        FileChunkProto.Builder file =
+                FileChunkProto.newBuilder()
+                        .setFilename("sm/snapshot." + at.term() + "_" + at.index())
+                        .setData(ByteString.copyFrom(state))
+                        .setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(state)))
+                        .setDone(true);
+        return InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(
+                        RaftRpcRequestProto.newBuilder()
+                                .setRequestorId(ByteString.copyFromUtf8("n2"))
+                                .setRaftGroupId(
+                                        RaftGroupIdProto.newBuilder()
+                                                .setId(replica.groupId().toByteString())))
+                .setLeaderTerm(at.term())
+                .setSnapshotChunk(
+                        SnapshotChunkProto.newBuilder()
+                                .setRequestId(UUID.randomUUID().toString())
+                                .setTermIndex(TermIndex.valueOf(at.term(), at.index()).toProto())
+                                .addFileChunks(file)
+                                .setDone(true))
+                .build();
     }
 
     private RaftNode open(PeerPort port) {
