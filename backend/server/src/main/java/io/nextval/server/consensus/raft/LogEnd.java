@@ -42,15 +42,10 @@ public record LogEnd(long term, long index) {
             return NONE;
         }
         RaftLog log = division.getRaftLog();
-        LogEnd end =
-                of(log.getLastEntryTermIndex())
-                        .and(
-                                of(
-                                        machine
-                                                .getLastAppliedTermIndex())); // a snapshot, if the
-                                                                              // log is empty
-        // A received snapshot replaces the log before it is loaded, and only the commit index shows
-        // it until then. It has every committed entry up to there, whatever that entry's term.
+        LogEnd end = of(log.getLastEntryTermIndex()).and(of(machine.getLastAppliedTermIndex()));
+        // The applied entry stands for a snapshot. A received one replaces the log before it is
+        // loaded, and only the commit index shows it until then. It has every committed entry up to
+        // there, whatever that entry's term.
         long committed = log.getLastCommittedIndex();
         return committed > end.index
                 ? new LogEnd(division.getInfo().getCurrentTerm(), committed)
