@@ -104,7 +104,7 @@ class LeaderLinkIT {
 
     /** A bound port that nobody serves accepts connections, as that of a paused node does. */
     @Test
-    void sendsToTheKnownLeaderAndNotToMembersThatHang() throws Exception {
+    void reachesTheLeaderPastMembersThatHang() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 PeerPort hung = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node = start("n2", port)) {
@@ -112,20 +112,25 @@ class LeaderLinkIT {
             node.create(replica);
             await().until(replica::leading);
             List<RaftPeer> peers = new ArrayList<>(List.of(peer("n2", port)));
-            for (int i = 3; i < 50; i++) {
-                // Ratis' client begins with the highest priority.
+            for (int i = 3; i < 9; i++) {
+                // A client that tries one at a time would begin with the highest priority.
                 peers.add(RaftPeer.newBuilder(peer("n" + i, hung)).setPriority(1).build());
             }
 
-            try (LeaderLink link = link(replica)) {
-                assertThat(link.send(new BarrierCommand(1, 1), peers, "n2").join())
-                        .isInstanceOf(Answer.Done.class);
+            for (String known : List.of("n2", "", "n3")) {
+                try (LeaderLink link = link(replica)) {
+                    assertThat(link.send(new BarrierCommand(1, 1), peers, known))
+                            .as("if the leader is believed to be '%s'", known)
+                            .succeedsWithin(Duration.ofSeconds(20))
+                            .isInstanceOf(Answer.Done.class);
+                }
             }
             try (LeaderLink link = link(replica)) {
-                List<RaftPeer> alone = List.of(peer("n2", port));
-                assertThat(link.send(new BarrierCommand(1, 2), alone, "").join())
-                        .as("without a known leader")
-                        .isInstanceOf(Answer.Done.class);
+                assertThat(link.send(new BarrierCommand(1, 2), peers.subList(1, 3), ""))
+                        .as("if all voters hang")
+                        .failsWithin(Duration.ofSeconds(20))
+                        .withThrowableThat()
+                        .withCauseInstanceOf(GroupUnavailableException.class);
             }
         }
     }

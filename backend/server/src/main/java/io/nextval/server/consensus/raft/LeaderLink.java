@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -25,10 +27,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The way to a group's leader from a node that does not lead it, for the few commands that {@link
- * PeerRequests} lets through, and to all members for a question. The client is opened at the first
- * use and kept until the members change. Any thread; the sending itself blocks, on threads of its
- * own.
+ * Forwards the commands that {@link PeerRequests} lists to a group's leader, and asks the members
+ * which features they support. The client is opened at the first use and kept until the members
+ * change. Thread-safe; opening the client and asking block, on threads of this class.
  */
 final class LeaderLink implements AutoCloseable {
     private static final int SENDERS = 2;
@@ -45,8 +46,9 @@ final class LeaderLink implements AutoCloseable {
     private final Function<Collection<RaftPeer>, PeerClient> opener;
     private final ThreadPoolExecutor senders;
     private final PeerCapabilities peerCapabilities;
+    private final Semaphore forwarding = new Semaphore(WAITING_MAX);
 
-    /** Held for writing by who takes the client away from those that use it. */
+    /** Held for reading during a blocking call, and for writing to replace the client. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
 
     private volatile @Nullable Opened opened;
@@ -72,20 +74,27 @@ final class LeaderLink implements AutoCloseable {
 
     /**
      * Has the command applied; fails if no leader was found, in which case it still may be. A
-     * caller that stops waiting should complete or cancel the future: a command that is still
-     * queued is then dropped, and does not delay its own retry.
+     * caller that stops waiting should complete or cancel the future: the command is then not sent
+     * again.
      *
      * @param leader the id of the peer that this node believes to lead; empty for none
      */
     CompletableFuture<Answer> send(Command command, Collection<RaftPeer> peers, String leader) {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
+        if (!forwarding.tryAcquire()) {
+            return CompletableFuture.failedFuture(overloaded());
+        }
+        var unused = answer.whenComplete((done, failure) -> forwarding.release());
         try {
             senders.execute(() -> deliver(command, peers, leader, answer));
         } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(
-                    new GroupUnavailableException(group, "has too many requests waiting"));
+            answer.completeExceptionally(overloaded());
         }
         return answer;
+    }
+
+    private GroupUnavailableException overloaded() {
+        return new GroupUnavailableException(group, "has too many requests waiting");
     }
 
     /**
@@ -137,14 +146,12 @@ final class LeaderLink implements AutoCloseable {
         if (answer.isDone()) {
             return;
         }
+        List<RaftPeerId> voters = peers.stream().map(RaftPeer::getId).toList();
         RaftPeerId first =
-                peers.stream()
-                        .map(RaftPeer::getId)
-                        .filter(id -> id.toString().equals(leader))
-                        .findFirst()
-                        .orElse(null);
+                voters.stream().filter(id -> id.toString().equals(leader)).findFirst().orElse(null);
         try {
-            answer.complete(call(peers, client -> client.submit(command, first)));
+            var request = call(peers, client -> client.submission(command));
+            new ForwardedCommand(group, command, voters, request, answer).start(first);
         } catch (IOException | RuntimeException e) {
             answer.completeExceptionally(
                     new GroupUnavailableException(

@@ -7,7 +7,6 @@ import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.transport.PeerClientRpc;
 import io.nextval.server.consensus.transport.PeerList;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.state.Answer;
 
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.client.RaftClientConfigKeys;
@@ -22,7 +21,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.util.TimeDuration;
-import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * A client of the peers' Raft ports: of the catalog while a node starts, or of any group for as
@@ -67,7 +66,7 @@ public final class PeerClient implements AutoCloseable {
         return new PeerClient(RaftGroupId.randomId(), peers, tls);
     }
 
-    /** A client that is quick to try another peer, for {@link #submit}. */
+    /** A client with a short timeout, for {@link #submission}. */
     static PeerClient ordering(RaftGroupId group, Collection<RaftPeer> peers, ServerTls tls) {
         RaftProperties properties = RaftSettings.client();
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, REQUEST_TIMEOUT);
@@ -159,35 +158,23 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Has a command applied by the group, wherever its leader is.
-     *
-     * @param leader the member to ask first, if this node knows one. Ratis' client would guess, and
-     *     lose a timeout on each member that does not answer
-     * @throws IOException if no leader could be reached, or if it is not known what became of it
+     * Returns a function that sends the command to a member without blocking. All requests of one
+     * function have the same call id. Its futures complete on a thread that must not block.
      */
-    Answer submit(Command command, @Nullable RaftPeerId leader) throws IOException {
+    Function<RaftPeerId, CompletableFuture<RaftClientReply>> submission(Command command) {
         Message message = PeerRequests.submit(command);
-        RaftClientReply reply = leader == null ? null : sendTo(leader, message);
-        if (reply == null || reply.getNotLeaderException() != null) {
-            reply = client.io().send(message);
-        }
-        if (!reply.isSuccess()) {
-            throw new IOException(String.valueOf(reply.getException()));
-        }
-        return PeerRequests.answerTo(command, reply.getMessage());
-    }
-
-    private RaftClientReply sendTo(RaftPeerId member, Message message) throws IOException {
-        return client.getClientRpc()
-                .sendRequest(
-                        RaftClientRequest.newBuilder()
-                                .setClientId(direct)
-                                .setCallId(calls.incrementAndGet())
-                                .setServerId(member)
-                                .setGroupId(group)
-                                .setMessage(message)
-                                .setType(RaftClientRequest.writeRequestType())
-                                .build());
+        long callId = calls.incrementAndGet();
+        return member ->
+                client.getClientRpc()
+                        .sendRequestAsync(
+                                RaftClientRequest.newBuilder()
+                                        .setClientId(direct)
+                                        .setCallId(callId)
+                                        .setServerId(member)
+                                        .setGroupId(group)
+                                        .setMessage(message)
+                                        .setType(RaftClientRequest.writeRequestType())
+                                        .build());
     }
 
     /**

@@ -145,6 +145,21 @@ public final class PeerClientRpc implements RaftClientRpc {
     }
 
     @Override
+    public CompletableFuture<RaftClientReply> sendRequestAsync(RaftClientRequest request) {
+        try {
+            return connection(request.getServerId())
+                    .asked(
+                            PeerCall.CLIENT_REQUEST,
+                            ClientProtoUtils.toRaftClientRequestProto(request),
+                            RaftClientReplyProto.parser(),
+                            timeoutMillis)
+                    .thenApply(ClientProtoUtils::toRaftClientReply);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    @Override
     public void close() {
         connections.values().forEach(PeerConnection::close);
         var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
