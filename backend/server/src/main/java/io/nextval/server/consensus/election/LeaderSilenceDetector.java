@@ -12,15 +12,17 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -36,6 +38,9 @@ import java.util.function.Function;
  * <p><b>Simultaneous candidates</b> would split the vote. So the voters ask in turns, and a voter
  * that granted a pre-vote gives that candidate some time. It must be able to grant another if that
  * election fails: see {@link #grant}.
+ *
+ * <p><b>On slow links</b> a round trip outlasts a turn. So replies still count after the next round
+ * has begun, and of two voters whose requests cross, only the later in turn gives way.
  */
 public final class LeaderSilenceDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSilenceDetector.class);
@@ -54,7 +59,7 @@ public final class LeaderSilenceDetector {
     private final RaftServer server;
     private final Executor blocking;
     private final Function<RaftPeer, PeerConnection> connections;
-    private final Map<RaftGroupId, Silence> groups = new HashMap<>();
+    private final Map<RaftGroupId, Silence> groups = new ConcurrentHashMap<>();
 
     /** The detector's state for one group. */
     private static final class Silence {
@@ -66,8 +71,18 @@ public final class LeaderSilenceDetector {
         /** Ticks since the last message from the leader. */
         private long ticksSinceHeard;
 
-        /** Numbers this node's pre-vote rounds; only replies to the latest count. */
-        private int question;
+        private volatile long heardNanos = System.nanoTime();
+
+        /** Changes when this node abandons its pre-vote rounds; their replies then do not count. */
+        private int attempt;
+
+        /** The end of this node's log in its latest round; null unless it is asking. */
+        private @Nullable TermIndex askedWith;
+
+        void abandon() {
+            attempt++;
+            askedWith = null;
+        }
     }
 
     /**
@@ -85,6 +100,19 @@ public final class LeaderSilenceDetector {
         Silence silence = groups.computeIfAbsent(group, id -> new Silence());
         silence.ticks = 0;
         silence.ticksSinceHeard = 0;
+        silence.heardNanos = System.nanoTime();
+        silence.abandon();
+    }
+
+    /**
+     * The time since the last message from a group's leader. Ratis' own figure also starts again
+     * with each pre-vote that this node grants. Thread-safe.
+     */
+    public long silenceMillis(RaftGroupId group) {
+        Silence silence = groups.get(group);
+        return silence == null
+                ? Long.MAX_VALUE
+                : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - silence.heardNanos);
     }
 
     /** Whether this is a pre-vote in a group whose leader has been silent for two seconds. */
@@ -125,12 +153,20 @@ public final class LeaderSilenceDetector {
     }
 
     /** Delays this node's own campaign after it has granted another candidate's request. */
-    public void agreed(RaftGroupId group) {
+    public void agreed(RaftGroupId group, RequestVoteRequestProto request) {
         Silence silence = groups.get(group);
-        if (silence != null) {
+        if (silence != null && !goesFirst(silence.askedWith, request)) {
             silence.ticks = Math.min(silence.ticks, TICKS_MAX / 2);
-            silence.question++;
+            silence.abandon();
         }
+    }
+
+    /** Whether this node's pre-vote round takes precedence over one that has crossed it. */
+    private boolean goesFirst(@Nullable TermIndex askedWith, RequestVoteRequestProto other) {
+        String rival = other.getServerRequest().getRequestorId().toStringUtf8();
+        return other.getPreVote()
+                && TermIndex.valueOf(other.getCandidateLastEntry()).equals(askedWith)
+                && server.getId().toString().compareTo(rival) < 0;
     }
 
     public void tick() {
@@ -167,7 +203,9 @@ public final class LeaderSilenceDetector {
             RaftPeerId leader,
             Collection<RaftPeer> voters,
             Silence silence) {
-        int question = ++silence.question;
+        int attempt = silence.attempt;
+        long expiry = silence.ticksSinceHeard + TICKS_MAX;
+        silence.askedWith = member.getRaftLog().getLastEntryTermIndex();
         int[] votes = {1};
         for (RaftPeer voter : voters) {
             if (voter.getId().equals(member.getId()) || voter.getId().equals(leader)) {
@@ -185,7 +223,8 @@ public final class LeaderSilenceDetector {
                                                     .getServerReply()
                                                     .getSuccess()
                                             && ++votes[0] == voters.size() / 2 + 1
-                                            && silence.question == question) {
+                                            && silence.attempt == attempt
+                                            && silence.ticksSinceHeard < expiry) {
                                         Campaign.start(
                                                 server,
                                                 member.getMemberId().getGroupId(),

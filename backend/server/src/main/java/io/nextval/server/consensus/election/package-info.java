@@ -11,6 +11,7 @@
  *       LeaderSilenceDetector}).
  *   <li>A leader that has had no quorum for two seconds steps down, so that its clients go
  *       elsewhere ({@code CheckQuorum}).
+ *   <li>Unreachable voters do not hold up a candidate ({@code VoteRequest}).
  * </ul>
  *
  * <p>These classes change only pre-votes and the timing of elections, so they cannot affect safety.

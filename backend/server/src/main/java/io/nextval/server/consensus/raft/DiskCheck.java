@@ -1,8 +1,10 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.BarrierCommand;
+import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.state.Answer;
 
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 import java.util.concurrent.CompletableFuture;
@@ -29,9 +31,11 @@ final class DiskCheck {
     }
 
     /**
-     * Whether the node gets a new entry onto its disk in time. Blocks; the group serves meanwhile.
+     * Whether the follower gets a new entry onto its disk in time. The entry need not be committed,
+     * which would also take this node's disk, and that may be the slow one. Blocks; the group
+     * serves meanwhile.
      */
-    static boolean passes(GroupReplica replica, String node) {
+    static boolean passes(GroupReplica replica, RaftPeerId follower) {
         RaftServer.Division leader = replica.division();
         if (leader == null || !replica.leading()) {
             return false;
@@ -39,21 +43,12 @@ final class DiskCheck {
         long entry = leader.getRaftLog().getNextIndex();
         write(replica);
         long end = System.nanoTime() + WAIT_NANOS_MAX;
-        while (!hasCommitted(leader, node, entry)) {
+        while (PeerRpcType.matchIndex(leader, follower) < entry) {
             if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
         return true;
-    }
-
-    /** A follower reports no commit index beyond what it has flushed. */
-    private static boolean hasCommitted(RaftServer.Division leader, String node, long entry) {
-        return leader.getCommitInfos().stream()
-                .anyMatch(
-                        info ->
-                                PeerIds.node(info.getServer().getId().toStringUtf8()).equals(node)
-                                        && info.getCommitIndex() >= entry);
     }
 }

@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.replication.PeerRpcType;
+
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -31,7 +33,9 @@ final class ObservedLeader {
         boolean leads =
                 role.hasLeaderInfo()
                         ? hasQuorum(member, role.getLeaderInfo().getFollowerInfoList())
-                        : role.hasFollowerInfo() && heard(role.getFollowerInfo().getLeaderInfo());
+                        : role.hasFollowerInfo()
+                                && heard(role.getFollowerInfo().getLeaderInfo())
+                                && PeerRpcType.leaderSilenceMillis(member) < HEARD_MILLIS_MAX;
         return leads ? leader.toString() : "";
     }
 

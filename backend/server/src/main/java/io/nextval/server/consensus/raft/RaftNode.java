@@ -450,7 +450,7 @@ public final class RaftNode implements AutoCloseable {
                         .filter(id -> PeerIds.node(id).equals(target))
                         .findFirst()
                         .orElse("");
-        if (peer.isEmpty() || !DiskCheck.passes(replica, target)) {
+        if (peer.isEmpty() || !DiskCheck.passes(replica, RaftPeerId.valueOf(peer))) {
             return false;
         }
         replica.transferringLeadership(true);

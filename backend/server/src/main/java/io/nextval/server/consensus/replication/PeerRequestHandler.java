@@ -257,7 +257,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         }
         DurableVotes.force(server, request, disk);
         if (reply.getServerReply().getSuccess()) {
-            loop.execute(() -> silent.agreed(group));
+            loop.execute(() -> silent.agreed(group, request));
         }
         return reply;
     }

@@ -6,6 +6,7 @@ import io.nextval.server.security.tls.ServerTls;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -66,6 +67,19 @@ public final class PeerRpcType implements RpcType {
      */
     public static boolean leaderConnected(RaftServer server, RaftGroupId group) {
         return ((PeerService) server.getServerRpc()).connected(group);
+    }
+
+    /** The time since a member last received a message from a leader of its group. */
+    public static long leaderSilenceMillis(RaftServer.Division member) {
+        return ((PeerService) member.getRaftServer().getServerRpc())
+                .leaderSilenceMillis(member.getMemberId().getGroupId());
+    }
+
+    /** The last entry that a leader knows to be on a follower's disk; -1 for none. */
+    public static long matchIndex(RaftServer.Division leader, RaftPeerId follower) {
+        return ((PeerService) leader.getRaftServer().getServerRpc())
+                .logs()
+                .matchIndex(leader.getMemberId().getGroupId(), follower);
     }
 
     /** Tells a server where a peer is found, whatever the groups say of that. */

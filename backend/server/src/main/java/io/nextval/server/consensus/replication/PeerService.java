@@ -14,6 +14,7 @@ import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
 import io.nextval.server.consensus.election.SplitVoteGuard;
 import io.nextval.server.consensus.election.StepDown;
+import io.nextval.server.consensus.election.VoteRequest;
 import io.nextval.server.consensus.transport.PeerAddress;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
@@ -26,6 +27,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
@@ -233,6 +235,11 @@ final class PeerService implements RaftServerRpc {
         return leaders.connected(group);
     }
 
+    /** See {@link LeaderSilenceDetector#silenceMillis}. */
+    long leaderSilenceMillis(RaftGroupId group) {
+        return silent.silenceMillis(group);
+    }
+
     DiskWatch disk() {
         return disk;
     }
@@ -286,12 +293,11 @@ final class PeerService implements RaftServerRpc {
             throw new IOException("this node cannot campaign: an fsync is overdue");
         }
         DurableVotes.force(server, request, disk);
+        RaftRpcRequestProto header = request.getServerRequest();
+        RaftGroupId group = RaftGroupId.valueOf(header.getRaftGroupId().getId());
         RequestVoteReplyProto reply =
-                ask(
-                        PeerCall.REQUEST_VOTE,
-                        request.getServerRequest().getReplyId(),
-                        request,
-                        RequestVoteReplyProto.parser());
+                new VoteRequest(server.getDivision(group).getInfo(), request)
+                        .send(connectionTo(header.getReplyId()), timeoutMillis);
         return reply.toBuilder().clearShouldShutdown().build();
     }
 
@@ -317,12 +323,16 @@ final class PeerService implements RaftServerRpc {
 
     private <T> T ask(PeerCall call, ByteString to, MessageLite request, Parser<T> reply)
             throws IOException {
+        return connectionTo(to).ask(call, request, reply, timeoutMillis);
+    }
+
+    private PeerConnection connectionTo(ByteString to) throws IOException {
         awaitHeard(to);
         RaftPeer peer = peers.get(RaftPeerId.valueOf(to));
         if (peer == null) {
             throw new IOException("no address of node " + to.toStringUtf8() + " is known");
         }
-        return connection(peer).ask(call, request, reply, timeoutMillis);
+        return connection(peer);
     }
 
     private void awaitHeard(ByteString peer) throws IOException {

@@ -67,6 +67,12 @@ final class StalledLogs {
                 .put(follower.getId(), follower);
     }
 
+    /** The last entry that a follower of this leader has on disk. Any thread. */
+    long matchIndex(RaftGroupId group, RaftPeerId peer) {
+        FollowerInfo follower = followers.getOrDefault(group, Map.of()).get(peer);
+        return follower == null ? RaftLog.INVALID_LOG_INDEX : follower.getMatchIndex();
+    }
+
     void tick() {
         int waitingLooks = 0;
         boolean flushed = false;

@@ -21,11 +21,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /** A leader is heard of once and never again. Ratis itself would wait for ten minutes. */
 @Timeout(60)
 class LeaderSilenceDetectorTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(700);
 
     @TempDir Path directory;
 
@@ -33,6 +35,28 @@ class LeaderSilenceDetectorTest {
     void aMemberTakesTheLeadWhenTheOthersHearNothingEither() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+
+            await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());
+        }
+    }
+
+    @Test
+    void aPreVoteCountsThatArrivesAfterTheNextRoundHasBegun() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            n3.beforePreVote(() -> LockSupport.parkNanos(SLOW_ROUND_TRIP.toNanos()));
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+
+            await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());
+        }
+    }
+
+    @Test
+    void theFirstInTurnContinuesWhenPreVoteRequestsCross() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            n3.beforePreVote(() -> n1.grants("n3", 1, 0, true));
             assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
 
             await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());

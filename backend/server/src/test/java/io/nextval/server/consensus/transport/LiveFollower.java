@@ -90,6 +90,7 @@ public final class LiveFollower implements Closeable {
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, timeout.add(timeout));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, timeout);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, timeout.add(timeout));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(p, QUIET);
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(p, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(p, false);
         RaftPeer n1 =
@@ -132,6 +133,10 @@ public final class LiveFollower implements Closeable {
         return entries(1, 0, 0).toBuilder()
                 .addEntries(LogEntryProto.newBuilder().setTerm(1).setConfigurationEntry(voters))
                 .build();
+    }
+
+    public RaftServer.Division division() throws IOException {
+        return server.getDivision(group);
     }
 
     public DivisionInfo info() throws IOException {

@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
@@ -71,6 +72,7 @@ public final class PlayedFollower implements Closeable {
 
     private volatile @Nullable Socket connection;
     private volatile boolean keepsVote;
+    private volatile CheckedRunnable<IOException> beforePreVote = () -> {};
     private final AtomicInteger votesAsked = new AtomicInteger();
 
     public PlayedFollower() throws IOException {
@@ -91,6 +93,16 @@ public final class PlayedFollower implements Closeable {
     /** From here on it votes for nobody. */
     public void keepVote() {
         keepsVote = true;
+    }
+
+    /** Takes {@link #keepVote} back. */
+    public void giveVote() {
+        keepsVote = false;
+    }
+
+    /** Sets what happens between each pre-vote request and its reply. */
+    public void beforePreVote(CheckedRunnable<IOException> action) {
+        beforePreVote = action;
     }
 
     /** How often it was asked for its vote, or whether it would give it. */
@@ -170,6 +182,9 @@ public final class PlayedFollower implements Closeable {
 
     private void vote(Wire wire, RequestVoteRequestProto request) throws IOException {
         votesAsked.incrementAndGet();
+        if (request.getPreVote()) {
+            beforePreVote.run();
+        }
         wire.reply(
                 RequestVoteReplyProto.newBuilder()
                         .setServerReply(
