@@ -1,21 +1,27 @@
 package io.nextval.server.cluster.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.cluster.InProcessCluster;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CreateSchemaCommand;
 import io.nextval.server.command.CreateSequenceCommand;
+import io.nextval.server.command.DecideTaskCommand;
+import io.nextval.server.command.Finding;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
+import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.view.TaskInfo;
 import io.nextval.sql.DataType;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.testkit.Waits;
+import io.nextval.wire.SlotRun;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -111,6 +118,25 @@ class TwoPhaseCommitCoordinatorIT {
                 assertThat(outcome(cluster, start)).isEqualTo(done());
             }
             assertThat(sequences(cluster)).isZero();
+        }
+    }
+
+    @Test
+    void aNewCoordinatorAbortsAMoveOnlyIfItsCallersHaveWaitedLong() {
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
+            List<GroupReplica> replicas = cluster.leader(CATALOG).replicas();
+            List<SlotRun> slots = replicas.get(CATALOG).state().slots();
+            TaskInfo move =
+                    new TaskInfo(1, new Task.MoveSlots(0, 0, 1, 2), 0, List.of(), false, false);
+            Finding orphaned = Finding.refusal("the catalog lost its leader during the move");
+            DecideTaskCommand abort = new DecideTaskCommand(move.id(), List.of(orphaned));
+            TransferCoordinator coordinator = new TransferCoordinator(replicas);
+
+            coordinator.observe(move);
+
+            assertThat(coordinator.prepare(move, slots)).isNotEqualTo(abort);
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> abort.equals(coordinator.prepare(move, slots)));
         }
     }
 

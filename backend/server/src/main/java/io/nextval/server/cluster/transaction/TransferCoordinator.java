@@ -40,12 +40,30 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
     /** The target's share of the memory budget grows in steps. */
     private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /**
+     * Outlasts a transfer of the catalog's leadership, but not the detection of a silent leader.
+     */
+    private static final long ORPHANED_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final List<GroupReplica> replicas;
     private long task;
     private long sinceNanos;
 
+    /** The last task that this node saw while it did not lead, and since when. */
+    private long observedTask;
+
+    private long observedNanos;
+
     TransferCoordinator(List<GroupReplica> replicas) {
         this.replicas = replicas;
+    }
+
+    /** Notes the current task while another node is the coordinator, or none is. */
+    void observe(@Nullable TaskInfo info) {
+        if (info != null && info.id() != observedTask) {
+            observedTask = info.id();
+            observedNanos = System.nanoTime();
+        }
     }
 
     /** The command with which the catalog decides; null if this must be called again. */
@@ -55,6 +73,12 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
             sinceNanos = System.nanoTime();
         }
         var protocol = new TransferProtocol<>(this, info, slots);
+        if (info.task() instanceof Task.MoveSlots
+                && info.id() == observedTask
+                && System.nanoTime() - observedNanos > ORPHANED_NANOS) {
+            // The callers have waited for the election already, and would now wait for a new copy.
+            return protocol.abort("the catalog lost its leader during the move");
+        }
         try {
             DecideTaskCommand decision =
                     protocol.prepare(

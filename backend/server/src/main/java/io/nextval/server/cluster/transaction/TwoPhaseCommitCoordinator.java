@@ -99,6 +99,7 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
                 }
                 answerCompletedTasks();
             } else {
+                transfers.observe(catalog.state().currentTask());
                 for (CompletableFuture<Answer> outcome : waiting.values()) {
                     outcome.completeExceptionally(notLeading());
                 }
