@@ -36,6 +36,13 @@ final class Schedule {
      */
     static final Duration DDL_SILENCE_MAX = Duration.ofSeconds(30);
 
+    /**
+     * The bound for the sequence that is renamed, whose callers wait for the rename. Detecting a
+     * lost leader takes up to 4 s. The election, the rename and the calls under both names then
+     * take about 25 round trips, and one over slow links takes up to 0.4 s.
+     */
+    static final Duration RENAMED_SILENCE_MAX = Duration.ofSeconds(15);
+
     private static final int HOLD_MILLIS_MIN = 500;
     private static final int HOLD_MILLIS_MAX = 5_000;
 
@@ -80,7 +87,11 @@ final class Schedule {
     }
 
     static Duration silenceMax(String sequence) {
-        return sequence.equals(Load.DDL) ? DDL_SILENCE_MAX : SILENCE_MAX;
+        return switch (sequence) {
+            case Load.DDL -> DDL_SILENCE_MAX;
+            case Load.RENAMED -> RENAMED_SILENCE_MAX;
+            default -> SILENCE_MAX;
+        };
     }
 
     /** The pause between two calls of a client. Any thread. */

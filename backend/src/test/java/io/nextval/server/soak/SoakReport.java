@@ -59,14 +59,17 @@ record SoakReport(long seed, Equipment equipment, List<FaultKind> always, List<R
     }
 
     String headline() {
-        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s), of DDL %.1f s (bound %d s)"
+        return "verdict %s, seed %d: %d s under faults, %d answers, longest silence %.1f s (bound %d s), of the renamed sequence %.1f s (bound %d s), of DDL %.1f s (bound %d s)"
                 .formatted(
                         verdict(),
                         seed,
                         rounds.stream().mapToInt(round -> round.answersPerSecond().size()).sum(),
                         rounds.stream().mapToLong(r -> r.report().count(Outcome.DEFINITE)).sum(),
-                        longestSeconds(sequence -> !sequence.equals(Load.DDL)),
+                        longestSeconds(
+                                sequence -> !List.of(Load.DDL, Load.RENAMED).contains(sequence)),
                         Schedule.SILENCE_MAX.toSeconds(),
+                        longestSeconds(Load.RENAMED::equals),
+                        Schedule.RENAMED_SILENCE_MAX.toSeconds(),
                         longestSeconds(Load.DDL::equals),
                         Schedule.DDL_SILENCE_MAX.toSeconds());
     }

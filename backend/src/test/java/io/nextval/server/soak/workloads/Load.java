@@ -18,6 +18,9 @@ public interface Load {
     /** The imaginary sequence under which the history records DDL statements. */
     String DDL = "ddl";
 
+    /** The name under which the history records the sequence whose name changes. */
+    String RENAMED = "renamed";
+
     /** New instances of all workloads, for one cluster. */
     static List<Load> all() {
         return List.of(

@@ -34,7 +34,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * has no name at all is silent.
  */
 final class RenameLoad implements Load {
-    private static final String RECORDED_AS = "renamed";
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(60);
 
     private final Map<Long, String> keysOfSettled = new ConcurrentHashMap<>();
@@ -54,7 +53,7 @@ final class RenameLoad implements Load {
                                     + " WITH ACCOUNTS");
                     return true;
                 });
-        return List.of(SequenceRule.ascending(RECORDED_AS));
+        return List.of(SequenceRule.ascending(RENAMED));
     }
 
     @Override
@@ -77,7 +76,7 @@ final class RenameLoad implements Load {
     }
 
     private long draw(Session session, @Nullable String key) throws SQLException {
-        HistoryRecorder.Call call = session.history().invoke(RECORDED_AS, 1, key);
+        HistoryRecorder.Call call = session.history().invoke(RENAMED, 1, key);
         long number;
         try {
             number =
