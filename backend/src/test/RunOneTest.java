@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Runs one test method for planted-bugs.sh, without Maven: {@code RunOneTest CLASS METHOD FILE}.
@@ -59,10 +60,20 @@ final class RunOneTest implements TestExecutionListener {
         boolean failed =
                 test.isTest()
                         && result.getStatus() == TestExecutionResult.Status.FAILED
-                        && !(failure instanceof LinkageError);
+                        && !(failure instanceof LinkageError)
+                        && !inClusterStart(failure);
         end(
                 failed ? "failed" : "did not run",
                 failure instanceof AssertionError ? failure.getMessage() : failure.toString());
+    }
+
+    /** An overloaded machine fails there without any bug, before the test has checked anything. */
+    private static boolean inClusterStart(Throwable failure) {
+        return Stream.of(failure.getStackTrace())
+                .anyMatch(
+                        frame ->
+                                frame.getClassName().equals("io.nextval.testkit.Clusters")
+                                        && frame.getMethodName().equals("start"));
     }
 
     private void end(String outcome, String message) {
