@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -43,9 +44,6 @@ class RaftNodeIT {
     private static final int APPEND_ENTRIES = 1;
     private static final int PEER_LIST = 7;
 
-    /** Longer than what comes at the same time can be apart, shorter than an election. */
-    private static final long LONG_NANOS = 200_000_000;
-
     private final UUID clusterId = UUID.randomUUID();
     private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
 
@@ -67,7 +65,7 @@ class RaftNodeIT {
         assertThat(fatal).isEmpty();
     }
 
-    /** A candidate ends its election only when it has waited for the votes, which come here too. */
+    /** The end of an election may have to wait. Here it waits for the group's lock. */
     @Test
     void servesItsPortWhileAnElectionEndsBecauseOfANewLeader() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
@@ -84,24 +82,22 @@ class RaftNodeIT {
                 PeerSocket other = new PeerSocket(port.address())) {
             GroupReplica replica = node.replicas().get(0);
             node.create(replica);
-            DivisionInfo info = Objects.requireNonNull(replica.division()).getInfo();
+            RaftServer.Division member = Objects.requireNonNull(replica.division());
+            DivisionInfo info = member.getInfo();
+            await("an election").atMost(Duration.ofSeconds(40)).until(info::isCandidate);
+            long term = info.getCurrentTerm() + 1;
 
-            await("another peer is answered long before the new leader")
-                    .atMost(Duration.ofSeconds(40))
-                    .pollInterval(Duration.ofMillis(10))
-                    .until(
-                            () -> {
-                                if (!info.isCandidate()) {
-                                    return false;
-                                }
-                                long term = info.getCurrentTerm() + 1;
-                                leader.send(APPEND_ENTRIES, heartbeat(replica.groupId(), term));
-                                other.send(PEER_LIST, Empty.getDefaultInstance());
-                                other.awaitAnswer();
-                                long answered = System.nanoTime();
-                                leader.awaitAnswer();
-                                return System.nanoTime() - answered > LONG_NANOS;
-                            });
+            synchronized (member) {
+                leader.send(APPEND_ENTRIES, heartbeat(replica.groupId(), term));
+                for (int i = 0; i < 10; i++) { // the first may overtake the heartbeat
+                    other.send(PEER_LIST, Empty.getDefaultInstance());
+                    other.awaitAnswer();
+                }
+                assertThat(info.getCurrentTerm()).isLessThan(term);
+            }
+
+            leader.awaitAnswer();
+            assertThat(info.getCurrentTerm()).isEqualTo(term);
         }
         assertThat(fatal).isEmpty();
     }
