@@ -98,19 +98,33 @@ public final class PeerClientRpc implements RaftClientRpc {
             return CompletableFuture.failedFuture(
                     new IOException("no address of node " + peer + " is known"));
         }
+        return answer(connection, question, millisMax)
+                .exceptionallyCompose(unanswered -> answerIfUp(connection, question, millisMax))
+                .orTimeout(millisMax, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * The first release closes the connection on every question, which looks like a network fault.
+     * So a node counts as one of that release only if it serves another call and then fails the
+     * question again.
+     */
+    private static CompletableFuture<String> answerIfUp(
+            PeerConnection connection, String question, long millisMax) {
+        return connection
+                .asked(
+                        PeerCall.PEER_LIST,
+                        Empty.getDefaultInstance(),
+                        StringValue.parser(),
+                        millisMax)
+                .thenCompose(
+                        up -> answer(connection, question, millisMax).exceptionally(again -> ""));
+    }
+
+    private static CompletableFuture<String> answer(
+            PeerConnection connection, String question, long millisMax) {
         return connection
                 .asked(PeerCall.QUESTION, StringValue.of(question), StringValue.parser(), millisMax)
-                .thenApply(StringValue::getValue)
-                .exceptionallyCompose(
-                        unanswered ->
-                                connection
-                                        .asked(
-                                                PeerCall.PEER_LIST,
-                                                Empty.getDefaultInstance(),
-                                                StringValue.parser(),
-                                                millisMax)
-                                        .thenApply(up -> ""))
-                .orTimeout(millisMax, TimeUnit.MILLISECONDS);
+                .thenApply(StringValue::getValue);
     }
 
     private PeerConnection connection(RaftPeerId peer) throws IOException {
