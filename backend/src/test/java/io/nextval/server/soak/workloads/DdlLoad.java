@@ -49,7 +49,12 @@ final class DdlLoad implements Load {
     private void step(Session session) throws SQLException {
         Map.Entry<String, Integer> step = LIFE.get(statements++ % LIFE.size());
         HistoryRecorder.Call call = session.history().invoke(DDL, 1);
-        session.execute(step.getKey());
+        try {
+            session.execute(step.getKey());
+        } catch (SQLException e) {
+            call.unknown(); // else the checker would report the failure as a lost number too
+            throw e;
+        }
         call.granted(Range.of(statements));
         if (step.getValue() != 0) {
             assertThat(session.one("SELECT nextval('shop.a')"))
