@@ -54,25 +54,38 @@ compile() {
         -d "$1" -cp "$2" "${@:3}"
 }
 
-# plant PATCH DIRECTORY: fills DIRECTORY/classes, and updates the jar in DIRECTORY/distribution.
+# plant PATCH DIRECTORY: fills DIRECTORY/classes, and updates the jars in DIRECTORY/distribution.
 plant() {
-    local module jar sources
-    module=$(sed -n 's|^+++ b/\(.*\)/src/main/java/.*|\1|p' "$1" | sort -u)
-    case $module in
-        backend/state-machine | backend/server | backend/cli) jar=nextval-${module#backend/} ;;
+    local modules module
+    modules=$(sed -n 's|^+++ b/\(.*\)/src/main/java/.*|\1|p' "$1" | sort -u)
+    [ -n "$modules" ] || { echo "the patch changes no Java source"; return 1; }
+    for module in $modules; do
+        mkdir -p "$2/$module/src/main" && cp -R "$copy/$module/src/main/java" "$2/$module/src/main" ||
+            return 1
+    done
+    (cd "$2" && git init -q && git apply "$1") || return 1
+    for module in $modules; do
+        rebuild "$1" "$2" "$module" || return 1
+    done
+}
+
+# rebuild PATCH DIRECTORY MODULE: compiles the patched files of one module into its jar.
+rebuild() {
+    local jar sources
+    case $3 in
+        backend/state-machine | backend/server | backend/cli) jar=nextval-${3#backend/} ;;
         jdbc-driver) jar=nextval-jdbc ;;
-        *) echo "a patch must change one of jdbc-driver and backend/{state-machine,server,cli}"; return 1 ;;
+        *) echo "a patch may change only jdbc-driver and backend/{state-machine,server,cli}"; return 1 ;;
     esac
-    mkdir -p "$2/$module/src/main" && cp -R "$copy/$module/src/main/java" "$2/$module/src/main" &&
-        (cd "$2" && git init -q && git apply "$1") || return 1
     if grep -E '^-.*static final' "$1" | grep -q -v private; then # other classes inline constants
-        sources=$(cd "$2" && find "$module" -name '*.java')
+        sources=$(cd "$2" && find "$3" -name '*.java')
     else
-        sources=$(sed -n 's|^+++ b/||p' "$1")
+        sources=$(sed -n "s|^+++ b/\($3/src/\)|\1|p" "$1")
     fi
     # shellcheck disable=SC2086
-    (cd "$2" && compile classes "$(classpath "$module")" $sources) &&
-        "${bin}jar" uf "$2/distribution/lib/$jar"-[0-9]*.jar -C "$2/classes" .
+    (cd "$2" && compile "$3/classes" "$(classpath "$3")" $sources) &&
+        "${bin}jar" uf "$2/distribution/lib/$jar"-[0-9]*.jar -C "$2/$3/classes" . &&
+        cp -R "$2/$3/classes/." "$2/classes"
 }
 
 # run_test CLASS METHOD DIRECTORY: writes DIRECTORY/outcome.
