@@ -29,13 +29,17 @@ public final class Events {
      * @param seenByAll whether the other nodes note the same
      */
     public record Event(long millis, String text, String user, int more, boolean seenByAll) {
-        /** Whether this one, which came later, is told together with the other. */
+        /**
+         * Whether this later event is shown in one row with the other. ALTER CLUSTER statements
+         * never are: they are rare, and each may do something else.
+         */
         public boolean isLike(Event before) {
             return !seenByAll
                     && !before.seenByAll
                     && user.equals(before.user)
                     && millis - before.millis < ALIKE_MILLIS
-                    && verb(text).equals(verb(before.text));
+                    && verb(text).equals(verb(before.text))
+                    && !verb(text).equals("ALTER CLUSTER");
         }
 
         /** Both as one. */

@@ -44,6 +44,17 @@ final class EventCollectorTest {
     }
 
     @Test
+    void listsEachClusterStatement() {
+        Events events = new Events();
+        events.statement("ALTER CLUSTER SET GROUPS 2", "anna");
+        events.statement("ALTER CLUSTER REMOVE NODE n3", "anna");
+        assertThat(EventCollector.merge(new ArrayList<>(events.list())))
+                .extracting(Event::text)
+                .containsExactlyInAnyOrder(
+                        "ALTER CLUSTER SET GROUPS 2", "ALTER CLUSTER REMOVE NODE n3");
+    }
+
+    @Test
     void keepsOnlyTheNewest() {
         Events events = new Events();
         for (int i = 0; i < 2 * Events.MAX; i++) {
