@@ -183,6 +183,9 @@ public final class StatusText {
         String moves = MoveProgress.text(status.moves().slotsLeft(), status.moves().abortReason());
         if (!moves.isEmpty()) {
             lines.add(moves);
+            if (!status.nodes().stream().allMatch(Node::up)) {
+                lines.add("slots for a new group wait until all nodes are up");
+            }
         }
         return lines;
     }
