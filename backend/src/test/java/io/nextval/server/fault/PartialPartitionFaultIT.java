@@ -2,11 +2,13 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Extended;
+import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.Link;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -23,7 +25,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Every group keeps its quorum, but the catalog's leader cannot reach the leader of a group. */
+/** Every group keeps its quorum, but some nodes cannot reach each other. */
 @Timeout(240)
 @Tag("thorough")
 @Extended
@@ -72,6 +74,28 @@ class PartialPartitionFaultIT {
                                                                                     !node.equals(
                                                                                             leader))
                                                                     .isPresent()));
+        }
+    }
+
+    /** The bridge hears the leader and so refuses its vote, until the leader steps down. */
+    @Test
+    void aLeaderWithAHungDiskStepsDownThoughItReachesOnlyOneVoter() throws SQLException {
+        assumeTrue(FaultyMachine.isPossible(), "needs Linux and a C compiler");
+        try (Testbed bed = new Testbed(clusters, 3, Equipment.C_COMPILER)) {
+            bed.start();
+            TestCluster cluster = bed.cluster();
+            Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
+            cluster.awaitLeadersWhereTheyBelong();
+            NodeProcess sick = cluster.leaderOf(cluster.groupOf("orders"));
+            NodeProcess cutOff =
+                    cluster.nodes().stream().filter(n -> !n.equals(sick)).findFirst().orElseThrow();
+            assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
+
+            block(bed.network().link(sick, cutOff), bed.network().link(cutOff, sick));
+            bed.machine(sick).disk(FaultyMachine.Disk.HUNG);
+
+            assertThat(Sql.next(cluster.url() + "?retryTimeout=10000", "orders")).isEqualTo(2);
+            assertThat(bed.machine(sick).diskHits()).isPositive();
         }
     }
 

@@ -25,10 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * so the group would stand still for as long as the disk does. The event loop of the Raft port
  * only.
  *
- * <p><b>Only if it helps.</b> The leader steps down when a quorum of the other voters has had
- * entries on disk for half a second that it has not flushed itself. That proves that they can go on
- * without it. So the leader of a single node stays, and so do all leaders when all disks hang: they
- * continue as soon as the disks do, without an election.
+ * <p><b>Only if it may help.</b> The leader steps down when another voter has had entries on disk
+ * for half a second that it has not flushed itself. It must not wait for a quorum of such voters:
+ * one may be cut off from the leader alone, and the others refuse to vote while they hear the
+ * leader. The leader stays if the other voters are too few for a quorum, and so do all leaders when
+ * all disks hang: they continue as soon as the disks do, without an election.
  */
 final class StalledLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StalledLogs.class);
@@ -104,7 +105,7 @@ final class StalledLogs {
             return moved;
         }
         progress.waitingLooks++;
-        List<RaftPeer> successors = quorumAhead(member, flushed);
+        List<RaftPeer> successors = votersAhead(member, flushed);
         progress.overtakenLooks = successors.isEmpty() ? 0 : progress.overtakenLooks + 1;
         if (progress.overtakenLooks >= OVERTAKEN_LOOKS_MIN && disk.stalled()) {
             progress.overtakenLooks = 0;
@@ -113,8 +114,8 @@ final class StalledLogs {
         return false;
     }
 
-    /** The voters that have more on disk than this leader; none unless they are a quorum. */
-    private List<RaftPeer> quorumAhead(RaftServer.Division member, long flushed) {
+    /** The voters that have more on disk than this leader; none if every quorum needs it. */
+    private List<RaftPeer> votersAhead(RaftServer.Division member, long flushed) {
         if (!member.getInfo().isLeader()) {
             return List.of();
         }
@@ -128,6 +129,7 @@ final class StalledLogs {
                 ahead.add(voter);
             }
         }
-        return ahead.size() * 2 > voters.size() ? ahead : List.of();
+        long others = voters.stream().filter(v -> !v.getId().equals(member.getId())).count();
+        return others * 2 > voters.size() ? ahead : List.of();
     }
 }
