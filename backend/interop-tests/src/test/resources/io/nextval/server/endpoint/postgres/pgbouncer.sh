@@ -19,6 +19,7 @@ END
 chmod 644 "$config"/*
 user=()
 [ "$(id -u)" != 0 ] || user=(-u nobody) # it refuses to run as root
+: >pgbouncer.log # the loop below may read it before the background job has opened it
 pgbouncer "${user[@]}" "$config/pgbouncer.ini" >pgbouncer.log 2>&1 &
 bouncer=$!
 trap 'kill "$bouncer"; wait; rm -rf "$config"' EXIT
