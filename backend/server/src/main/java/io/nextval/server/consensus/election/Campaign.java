@@ -9,6 +9,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,19 +32,17 @@ final class Campaign {
         return member.getInfo().isFollower() && leader.equals(member.getInfo().getLeaderId());
     }
 
-    /** This node's position in the order in which the followers campaign. */
-    static int turn(RaftServer.Division member, RaftPeerId leader) {
-        String own = member.getId().toString();
-        return (int)
-                member.getRaftConf().getAllPeers().stream()
-                        .map(peer -> peer.getId().toString())
-                        .filter(id -> id.compareTo(own) < 0 && !id.equals(leader.toString()))
-                        .count();
+    /** Whether this node is a running follower with a vote. */
+    static boolean mayStart(RaftServer.Division member) {
+        return member.getInfo().isFollower()
+                && member.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
+                && member.getRaftConf().getCurrentPeers().stream()
+                        .anyMatch(voter -> voter.getId().equals(member.getId()));
     }
 
     /** Builds a pre-vote request. The reply does not bind the voter. */
-    static RequestVoteRequestProto preVote(RaftServer.Division member, RaftPeer voter) {
-        TermIndex last = member.getRaftLog().getLastEntryTermIndex();
+    static RequestVoteRequestProto preVote(
+            RaftServer.Division member, RaftPeer voter, @Nullable TermIndex last) {
         RequestVoteRequestProto.Builder preVote =
                 RequestVoteRequestProto.newBuilder()
                         .setServerRequest(
@@ -59,43 +59,39 @@ final class Campaign {
     }
 
     /**
-     * Starts an election if this node still follows that leader.
+     * Starts an election, unless this node's term or role has changed meanwhile. Ratis' request for
+     * a leadership transfer cannot do this: it needs a log that ends in the current term.
      *
-     * @param fate what happened to the leader, for the log
+     * @param term this node's term when it decided to campaign
+     * @param latestTerm the highest term that a voter is known to have
+     * @param reason for the log
      * @param blocking runs calls that wait for the disk
      */
     static void start(
-            RaftServer server,
-            RaftGroupId group,
-            RaftPeerId leader,
-            String fate,
+            RaftServer.Division member,
+            long term,
+            long latestTerm,
+            String reason,
             Executor blocking) {
         try {
-            blocking.execute(
-                    () -> {
-                        try {
-                            start(server, group, leader, fate);
-                        } catch (IOException e) {
-                            LOG.debug(
-                                    "{}: cannot start an election although leader {} {}",
-                                    group,
-                                    leader,
-                                    fate,
-                                    e);
-                        }
-                    });
+            blocking.execute(() -> start(member, term, latestTerm, reason));
         } catch (RejectedExecutionException e) {
             LOG.debug("too busy to start an election", e);
         }
     }
 
-    private static void start(RaftServer server, RaftGroupId group, RaftPeerId leader, String fate)
-            throws IOException {
-        RaftServer.Division member = server.getDivision(group);
-        TermIndex last = member.getRaftLog().getLastEntryTermIndex();
-        if (last != null && follows(member, leader)) {
-            LOG.info("{}: leader {} {}; starting an election", group, leader, fate);
-            var unused = server.startLeaderElection(request(group, leader, server.getId(), last));
+    private static void start(
+            RaftServer.Division member, long term, long latestTerm, String reason) {
+        RaftGroupId group = member.getMemberId().getGroupId();
+        try {
+            synchronized (member) {
+                if (mayStart(member) && member.getInfo().getCurrentTerm() == term) {
+                    LOG.info("{}: {}; starting an election", group, reason);
+                    RatisInternals.becomeCandidate(member, latestTerm);
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("{}: cannot start an election although {}", group, reason, e);
         }
     }
 

@@ -179,7 +179,8 @@ public final class FailoverCandidateSelector {
                     .apply(voter)
                     .call(
                             PeerCall.REQUEST_VOTE,
-                            Campaign.preVote(member, voter),
+                            Campaign.preVote(
+                                    member, voter, member.getRaftLog().getLastEntryTermIndex()),
                             new PeerReply() {
                                 @Override
                                 public void received(ByteBuffer message) throws IOException {
@@ -213,7 +214,7 @@ public final class FailoverCandidateSelector {
                 return;
             }
             done = true;
-            Campaign.start(server, group, leader, "has exited", blocking);
+            Campaign.start(member, term, term, "leader " + leader + " has exited", blocking);
         }
     }
 }

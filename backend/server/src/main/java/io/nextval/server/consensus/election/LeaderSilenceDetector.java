@@ -19,17 +19,20 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Detects a leader that is paused or partitioned: nothing has arrived from it for two seconds. This
- * node then sends pre-vote requests, and campaigns if a quorum grants them. Ratis does the same
- * later, after one or two random timeouts, and also waits for the silent leader's vote. Runs on the
- * event loop of the Raft port.
+ * Detects that nothing has arrived from any leader of a group for two seconds: the leader is paused
+ * or partitioned, or an election has failed. This node then sends pre-vote requests, and campaigns
+ * if a quorum grants them. Ratis does the same later, after one or two random timeouts, and also
+ * waits for the silent leader's vote. Runs on the event loop of the Raft port.
  *
  * <p><b>A live leader is not disturbed.</b> Voters that heard from it recently refuse, so an
  * election needs a quorum that hears nothing. Silence is counted in ticks, not in time, so a node
@@ -38,6 +41,10 @@ import java.util.function.Function;
  * <p><b>Simultaneous candidates</b> would split the vote. So the voters ask in turns, and a voter
  * that granted a pre-vote gives that candidate some time. It must be able to grant another if that
  * election fails: see {@link #grant}.
+ *
+ * <p><b>A candidate that cannot win</b> keeps asking, for example if no reply reaches it. Ratis
+ * restarts its election timer with every pre-vote that it grants, so it may never campaign. This
+ * class gives way to each candidate's pre-votes only once.
  *
  * <p><b>On slow links</b> a round trip outlasts a turn. So replies still count after the next round
  * has begun, and of two voters whose requests cross, only the later in turn gives way.
@@ -63,15 +70,20 @@ public final class LeaderSilenceDetector {
 
     /** The detector's state for one group. */
     private static final class Silence {
-        /**
-         * Ticks since the last message from the leader; reduced when this node grants a pre-vote.
-         */
+        /** Ticks since this node last had a reason to leave the group to a leader or candidate. */
         private int ticks;
 
         /** Ticks since the last message from the leader. */
         private long ticksSinceHeard;
 
-        private volatile long heardNanos = System.nanoTime();
+        private volatile long heardNanos;
+        private volatile boolean everHeard;
+
+        /** This node's term at the last tick. */
+        private long term;
+
+        /** The candidates to which this node has given way since the count began. */
+        private final Set<String> yieldedTo = new HashSet<>();
 
         /** Changes when this node abandons its pre-vote rounds; their replies then do not count. */
         private int attempt;
@@ -79,7 +91,18 @@ public final class LeaderSilenceDetector {
         /** The end of this node's log in its latest round; null unless it is asking. */
         private @Nullable TermIndex askedWith;
 
-        void abandon() {
+        void restart() {
+            ticks = 0;
+            yieldedTo.clear();
+            abandon();
+        }
+
+        void postpone() {
+            ticks = Math.min(ticks, TICKS_MAX / 2);
+            abandon();
+        }
+
+        private void abandon() {
             attempt++;
             askedWith = null;
         }
@@ -98,10 +121,10 @@ public final class LeaderSilenceDetector {
     /** Records a message from the leader of a group that exists on this node. */
     public void heard(RaftGroupId group) {
         Silence silence = groups.computeIfAbsent(group, id -> new Silence());
-        silence.ticks = 0;
         silence.ticksSinceHeard = 0;
         silence.heardNanos = System.nanoTime();
-        silence.abandon();
+        silence.everHeard = true;
+        silence.restart();
     }
 
     /**
@@ -110,7 +133,7 @@ public final class LeaderSilenceDetector {
      */
     public long silenceMillis(RaftGroupId group) {
         Silence silence = groups.get(group);
-        return silence == null
+        return silence == null || !silence.everHeard
                 ? Long.MAX_VALUE
                 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - silence.heardNanos);
     }
@@ -127,10 +150,11 @@ public final class LeaderSilenceDetector {
     }
 
     /**
-     * Grants a pre-vote that {@link #isDue}, if the silent leader is the only reason to refuse it.
-     * Ratis treats each pre-vote that it grants as a sign of life from the leader, and refuses
-     * others for an election timeout. Three survivors of five then refuse each other forever. A
-     * pre-vote is not binding, so this cannot affect safety. Thread-safe.
+     * Grants a pre-vote that {@link #isDue}, if the candidate's term and log are up to date. Ratis
+     * treats each pre-vote that it grants as a sign of life from the leader, and refuses others for
+     * an election timeout. Three survivors of five then refuse each other forever. Likewise, {@link
+     * SplitVoteGuard} may keep preferring a candidate that cannot win. A pre-vote is not binding,
+     * so this cannot affect safety. Thread-safe.
      */
     public static RequestVoteReplyProto grant(
             RaftServer.Division member,
@@ -139,7 +163,6 @@ public final class LeaderSilenceDetector {
         RaftPeerId candidate = RaftPeerId.valueOf(question.getServerRequest().getRequestorId());
         boolean eligible =
                 member.getInfo().isFollower()
-                        && member.getInfo().getLeaderId() != null
                         && member.getRaftConf().getPeer(candidate, RaftPeerRole.FOLLOWER) != null
                         && question.getCandidateTerm() >= answer.getTerm()
                         && TermIndex.valueOf(question.getCandidateLastEntry())
@@ -154,91 +177,117 @@ public final class LeaderSilenceDetector {
 
     /** Delays this node's own campaign after it has granted another candidate's request. */
     public void agreed(RaftGroupId group, RequestVoteRequestProto request) {
-        Silence silence = groups.get(group);
-        if (silence != null && !goesFirst(silence.askedWith, request)) {
-            silence.ticks = Math.min(silence.ticks, TICKS_MAX / 2);
-            silence.abandon();
+        Silence silence = groups.computeIfAbsent(group, id -> new Silence());
+        String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
+        if (!request.getPreVote()) {
+            silence.restart();
+        } else if (!goesFirst(silence.askedWith, request) && silence.yieldedTo.add(candidate)) {
+            silence.postpone();
         }
     }
 
     /** Whether this node's pre-vote round takes precedence over one that has crossed it. */
     private boolean goesFirst(@Nullable TermIndex askedWith, RequestVoteRequestProto other) {
         String rival = other.getServerRequest().getRequestorId().toStringUtf8();
-        return other.getPreVote()
-                && TermIndex.valueOf(other.getCandidateLastEntry()).equals(askedWith)
+        return TermIndex.valueOf(other.getCandidateLastEntry()).equals(askedWith)
                 && server.getId().toString().compareTo(rival) < 0;
     }
 
     public void tick() {
-        groups.forEach(
-                (group, silence) -> {
-                    silence.ticks++;
-                    silence.ticksSinceHeard++;
-                    if (silence.ticks >= TICKS_MAX) {
-                        tick(group, silence);
-                    }
-                });
+        groups.forEach(this::tick);
     }
 
     private void tick(RaftGroupId group, Silence silence) {
+        silence.ticks++;
+        silence.ticksSinceHeard++;
         try {
             RaftServer.Division member = server.getDivision(group);
-            RaftPeerId leader = member.getInfo().getLeaderId();
-            if (leader == null || !Campaign.follows(member, leader)) {
-                return;
-            }
-            Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
-            int round = TICKS_PER_TURN * Math.max(1, voters.size() - 1);
-            int turn = TICKS_PER_TURN * Campaign.turn(member, leader);
-            if ((silence.ticks - TICKS_MAX) % round == turn) {
-                ask(member, leader, voters, silence);
+            long term = member.getInfo().getCurrentTerm();
+            if (term != silence.term) {
+                silence.term = term;
+                silence.restart();
+            } else if (member.getInfo().isLeader()) {
+                silence.restart();
+                silence.ticks = -TICKS_MAX / 2; // if it has to step down, the others go first
+            } else if (member.getInfo().isCandidate()) {
+                silence.postpone();
+            } else if (silence.ticks >= TICKS_MAX
+                    && Campaign.mayStart(member)
+                    && hasTurn(member, silence.ticks - TICKS_MAX)) {
+                new Round(member, silence).ask();
             }
         } catch (IOException e) {
             LOG.debug("{}: the group is closing", group, e);
         }
     }
 
-    private void ask(
-            RaftServer.Division member,
-            RaftPeerId leader,
-            Collection<RaftPeer> voters,
-            Silence silence) {
-        int attempt = silence.attempt;
-        long expiry = silence.ticksSinceHeard + TICKS_MAX;
-        silence.askedWith = member.getRaftLog().getLastEntryTermIndex();
-        int[] votes = {1};
-        for (RaftPeer voter : voters) {
-            if (voter.getId().equals(member.getId()) || voter.getId().equals(leader)) {
-                continue;
-            }
-            connections
-                    .apply(voter)
-                    .call(
-                            PeerCall.REQUEST_VOTE,
-                            Campaign.preVote(member, voter),
-                            new PeerReply() {
-                                @Override
-                                public void received(ByteBuffer message) throws IOException {
-                                    if (RequestVoteReplyProto.parseFrom(message)
-                                                    .getServerReply()
-                                                    .getSuccess()
-                                            && ++votes[0] == voters.size() / 2 + 1
-                                            && silence.attempt == attempt
-                                            && silence.ticksSinceHeard < expiry) {
-                                        Campaign.start(
-                                                server,
-                                                member.getMemberId().getGroupId(),
-                                                leader,
-                                                "is silent",
-                                                blocking);
-                                    }
-                                }
+    /** The voters but the silent leader take turns, in the order of their ids. */
+    private static boolean hasTurn(RaftServer.Division member, int ticks) {
+        RaftPeerId leader = member.getInfo().getLeaderId();
+        List<String> order =
+                member.getRaftConf().getCurrentPeers().stream()
+                        .map(RaftPeer::getId)
+                        .filter(id -> !id.equals(leader))
+                        .map(RaftPeerId::toString)
+                        .sorted()
+                        .toList();
+        int turn = order.indexOf(member.getId().toString());
+        return turn >= 0 && ticks % (TICKS_PER_TURN * order.size()) == TICKS_PER_TURN * turn;
+    }
 
-                                @Override
-                                public void failed(IOException cause) {
-                                    LOG.debug("the pre-vote request to {} failed", voter, cause);
-                                }
-                            });
+    /** A pre-vote request to each other voter. A leader that has stepped down has a vote too. */
+    private final class Round implements PeerReply {
+        private final RaftServer.Division member;
+        private final Silence silence;
+        private final Collection<RaftPeer> voters;
+        private final int attempt;
+        private final long expiry;
+        private final long term;
+        private long latestTerm;
+        private int votes = 1;
+
+        Round(RaftServer.Division member, Silence silence) {
+            this.member = member;
+            this.silence = silence;
+            this.voters = member.getRaftConf().getCurrentPeers();
+            this.attempt = silence.attempt;
+            this.expiry = silence.ticksSinceHeard + TICKS_MAX;
+            this.term = silence.term;
+        }
+
+        void ask() throws IOException {
+            TermIndex last = RatisInternals.lastEntry(member);
+            silence.askedWith = last;
+            for (RaftPeer voter : voters) {
+                if (!voter.getId().equals(member.getId())) {
+                    connections
+                            .apply(voter)
+                            .call(
+                                    PeerCall.REQUEST_VOTE,
+                                    Campaign.preVote(member, voter, last),
+                                    this);
+                }
+            }
+        }
+
+        @Override
+        public void received(ByteBuffer message) throws IOException {
+            RequestVoteReplyProto reply = RequestVoteReplyProto.parseFrom(message);
+            latestTerm = Math.max(latestTerm, reply.getTerm());
+            if (reply.getServerReply().getSuccess()
+                    && ++votes == voters.size() / 2 + 1
+                    && silence.attempt == attempt
+                    && silence.ticksSinceHeard < expiry) {
+                RaftPeerId leader = member.getInfo().getLeaderId();
+                String reason =
+                        leader == null ? "there is no leader" : "leader " + leader + " is silent";
+                Campaign.start(member, term, latestTerm, reason, blocking);
+            }
+        }
+
+        @Override
+        public void failed(IOException cause) {
+            LOG.debug("{}: a pre-vote request failed", member.getMemberId(), cause);
         }
     }
 }

@@ -13,9 +13,6 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.util.Objects;
 
 /**
  * Lets a learner vote when it is asked to. Stateless; blocks.
@@ -24,9 +21,6 @@ import java.util.Objects;
  * Ratis 3.3.0 refuses until the learner has the entry that completes the promotion, which only a
  * leader can send. If the leader is lost meanwhile and the new quorum needs the learner, the group
  * never elects another. Raft's rule is that every server answers by its term and log alone.
- *
- * <p>Ratis has no public way to record a vote, so this calls its {@code ServerState} by reflection,
- * under the lock that Ratis holds for the same steps.
  */
 public final class LearnerVotes {
     private LearnerVotes() {}
@@ -53,8 +47,9 @@ public final class LearnerVotes {
                                     .isEmpty())) {
                 return null;
             }
-            Object state = Objects.requireNonNull(call(member, "getState"));
-            TermIndex last = (TermIndex) call(state, "getLastEntry");
+            RaftRpcRequestProto from = request.getServerRequest();
+            RaftPeerId candidate = RaftPeerId.valueOf(from.getRequestorId());
+            TermIndex last = RatisInternals.lastEntry(member);
             boolean eligible =
                     request.getCandidateTerm() >= info.getCurrentTerm()
                             && (last == null
@@ -65,8 +60,8 @@ public final class LearnerVotes {
                     eligible
                             && (request.getPreVote()
                                     ? leaderSilent || info.getLeaderId() == null
-                                    : vote(state, request));
-            RaftRpcRequestProto from = request.getServerRequest();
+                                    : RatisInternals.vote(
+                                            member, request.getCandidateTerm(), candidate));
             return RequestVoteReplyProto.newBuilder()
                     .setServerReply(
                             RaftRpcReplyProto.newBuilder()
@@ -78,40 +73,6 @@ public final class LearnerVotes {
                     .setTerm(info.getCurrentTerm())
                     .setLastEntry((last == null ? TermIndex.INITIAL_VALUE : last).toProto())
                     .build();
-        }
-    }
-
-    private static boolean vote(Object state, RequestVoteRequestProto request) throws IOException {
-        RaftPeerId candidate = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
-        call(state, "updateCurrentTerm", long.class, request.getCandidateTerm());
-        Object votedFor = call(state, "getVotedFor");
-        if (votedFor != null && !votedFor.equals(candidate)) {
-            return false;
-        }
-        call(state, "grantVote", RaftPeerId.class, candidate);
-        call(state, "persistMetadata");
-        return true;
-    }
-
-    private static @Nullable Object call(Object target, String name) throws IOException {
-        return call(target, name, new Class<?>[0], new Object[0]);
-    }
-
-    private static void call(Object target, String name, Class<?> type, Object argument)
-            throws IOException {
-        call(target, name, new Class<?>[] {type}, new Object[] {argument});
-    }
-
-    private static @Nullable Object call(
-            Object target, String name, Class<?>[] types, Object[] arguments) throws IOException {
-        try {
-            Method method = target.getClass().getDeclaredMethod(name, types);
-            method.setAccessible(true);
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw new IOException("a learner cannot vote: " + e.getCause(), e);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis has no " + name, e);
         }
     }
 }

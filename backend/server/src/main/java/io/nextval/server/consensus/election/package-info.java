@@ -7,8 +7,8 @@
  *       LeaderExitDetector}). The one with the newest log goes first ({@code
  *       FailoverCandidateSelector}), because a candidate that lacks an entry is refused and then
  *       waits for seconds.
- *   <li>If a quorum has heard nothing from the leader for two seconds, a follower campaigns ({@code
- *       LeaderSilenceDetector}).
+ *   <li>If a quorum has heard from no leader for two seconds, a follower campaigns, also after a
+ *       failed election ({@code LeaderSilenceDetector}).
  *   <li>A leader that has had no quorum for two seconds steps down, so that its clients go
  *       elsewhere ({@code CheckQuorum}).
  *   <li>Unreachable voters do not hold up a candidate ({@code VoteRequest}).

@@ -42,6 +42,8 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -64,6 +66,8 @@ import java.util.concurrent.TimeoutException;
  * of their own.
  */
 final class PeerService implements RaftServerRpc {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
+
     private static final int BLOCKING_THREADS = 4;
     private static final int BLOCKING_CALLS_MAX = 1_000;
 
@@ -175,11 +179,20 @@ final class PeerService implements RaftServerRpc {
     }
 
     private void tick() {
-        logs.tick();
+        runCheck(logs::tick);
         if (!disk.stalled()) {
-            silent.tick();
+            runCheck(silent::tick);
         }
-        leads.tick();
+        runCheck(leads::tick);
+    }
+
+    /** Ratis throws if a group closes during a check, and that would cancel all later ticks. */
+    private static void runCheck(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException e) {
+            LOG.debug("a periodic check failed; retrying", e);
+        }
     }
 
     /** A group has started; any thread. */

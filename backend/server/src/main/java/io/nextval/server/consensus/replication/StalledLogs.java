@@ -105,11 +105,16 @@ final class StalledLogs {
             return moved;
         }
         progress.waitingLooks++;
-        List<RaftPeer> successors = votersAhead(member, flushed);
-        progress.overtakenLooks = successors.isEmpty() ? 0 : progress.overtakenLooks + 1;
+        List<RaftPeer> ahead = votersAhead(member, flushed);
+        progress.overtakenLooks = ahead.isEmpty() ? 0 : progress.overtakenLooks + 1;
         if (progress.overtakenLooks >= OVERTAKEN_LOOKS_MIN && disk.stalled()) {
             progress.overtakenLooks = 0;
-            stepDown.begin(member.getMemberId().getGroupId(), "an fsync is overdue", successors);
+            // A successor skips the pre-vote. If it reaches no quorum, it only delays the others.
+            boolean quorum = ahead.size() * 2 > member.getRaftConf().getCurrentPeers().size();
+            stepDown.begin(
+                    member.getMemberId().getGroupId(),
+                    "an fsync is overdue",
+                    quorum ? ahead : List.of());
         }
         return false;
     }

@@ -64,6 +64,41 @@ class LeaderSilenceDetectorTest {
     }
 
     @Test
+    void aMemberCampaignsAfterTheElectionThatItVotedInHasFailed() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+            assertThat(n1.grants("n2", 5, 0, false)).isTrue();
+
+            await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());
+            assertThat(n1.info().getCurrentTerm()).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void aMemberCampaignsWithoutAnEntryOfTheSilentLeader() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+            assertThat(n1.append(2, 1, 0)).isEqualTo(AppendResult.SUCCESS);
+
+            await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());
+        }
+    }
+
+    @Test
+    void aCandidateThatKeepsAskingDoesNotHoldTheOthersBack() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 = follower(n3)) {
+            assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
+
+            await("n1 leads")
+                    .atMost(LIMIT)
+                    .until(() -> !n1.grants("n2", 1, 0, true) && n1.info().isLeader());
+        }
+    }
+
+    @Test
     void aLeaderThatOthersHearOfIsLeftAlone() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {

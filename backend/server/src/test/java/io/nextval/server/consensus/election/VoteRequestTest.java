@@ -7,7 +7,6 @@ import io.nextval.server.consensus.replication.LiveLeader;
 import io.nextval.server.consensus.transport.LiveFollower;
 import io.nextval.server.consensus.transport.PlayedFollower;
 
-import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,12 +34,7 @@ class VoteRequestTest {
                                 CompletableFuture.completedFuture(null),
                                 hung.getLocalPort())) {
             n1.append(1, 0, 1);
-            Campaign.start(
-                    n1.division().getRaftServer(),
-                    n1.division().getMemberId().getGroupId(),
-                    RaftPeerId.valueOf("n2"),
-                    "is silent",
-                    Runnable::run);
+            Campaign.start(n1.division(), 1, 1, "leader n2 is silent", Runnable::run);
 
             try (Socket asked = hung.accept()) {
                 assertThat(asked.getInputStream().read()).isNotNegative();
