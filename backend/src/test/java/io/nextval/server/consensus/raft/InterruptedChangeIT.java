@@ -23,6 +23,7 @@ import java.util.List;
 @Tag("thorough")
 class InterruptedChangeIT {
     private static final List<String> IDS = List.of("n1", "n2", "n3");
+    private static final List<String> FOUR_IDS = List.of("n1", "n2", "n3", "n4");
 
     @TempDir Path directory;
 
@@ -85,6 +86,64 @@ class InterruptedChangeIT {
                                             .peers()
                                             .equals(new GroupPeers(ids, List.of(), true)));
             assertThat(nodes.fatal).isEmpty();
+        }
+    }
+
+    @Test
+    void aVoterThatMissedAPromotionElectsThePromotedNode() throws Exception {
+        try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
+            Swap swap = Swap.prepare(nodes);
+            nodes.stop(swap.staying());
+            nodes.change(swap::apply);
+            nodes.stop(swap.leader());
+
+            nodes.restart(swap.staying());
+
+            assertThat(nodes.leader()).isEqualTo(swap.promoted());
+            assertThat(nodes.fatal).isEmpty();
+        }
+    }
+
+    /** With the change in its log, that node could neither campaign nor vote for another. */
+    @Test
+    void aLeaderIsElectedAfterTheOldOneReachedOnlyTheNodeThatItWasDemoting() throws Exception {
+        try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
+            Swap swap = Swap.prepare(nodes);
+            nodes.stop(swap.promoted());
+            nodes.stop(swap.staying());
+            assertThatThrownBy(() -> nodes.change(swap::apply)).isInstanceOf(IOException.class);
+            assertThat(nodes.group(swap.leader()).peers().voters()).contains(swap.promoted());
+            nodes.stop(swap.leader());
+
+            nodes.restart(swap.demoted());
+            nodes.restart(swap.promoted());
+            nodes.restart(swap.staying());
+
+            assertThat(nodes.leader()).isIn(swap.staying(), swap.demoted());
+            assertThat(nodes.fatal).isEmpty();
+        }
+    }
+
+    /** Of three voters, one gives its vote to a learner. */
+    private record Swap(String leader, String staying, String demoted, String promoted) {
+        static Swap prepare(LocalGroup nodes) throws IOException, InterruptedException {
+            String leader = nodes.leader();
+            List<String> others = FOUR_IDS.stream().filter(id -> !id.equals(leader)).toList();
+            String learner = others.get(2);
+            nodes.change(now -> now.demoted(learner));
+            GroupPeers peers = nodes.group(leader).peers();
+            await("all know")
+                    .atMost(LocalGroup.LIMIT)
+                    .until(
+                            () ->
+                                    others.stream()
+                                            .allMatch(id -> nodes.group(id).peers().equals(peers)));
+            nodes.node(learner).reopen(nodes.group(learner));
+            return new Swap(leader, others.get(0), others.get(1), learner);
+        }
+
+        GroupPeers apply(GroupPeers now) {
+            return now.demoted(demoted).withMember(promoted);
         }
     }
 }

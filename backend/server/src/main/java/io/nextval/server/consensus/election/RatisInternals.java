@@ -25,6 +25,14 @@ final class RatisInternals {
     /** Records a vote, unless the member has voted for another candidate in that term. Blocks. */
     static boolean vote(RaftServer.Division member, long term, RaftPeerId candidate)
             throws IOException {
+        if (member.getInfo().isCandidate()) {
+            // Otherwise the votes of an earlier term could make it the leader of this one.
+            call(
+                    member,
+                    "changeToFollowerAndPersistMetadata",
+                    new Class<?>[] {long.class, boolean.class, Object.class},
+                    new Object[] {term, false, "candidate:" + candidate});
+        }
         Object state = state(member);
         call(state, "updateCurrentTerm", long.class, term);
         Object votedFor = call(state, "getVotedFor");

@@ -6,7 +6,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
-import io.nextval.server.consensus.election.LearnerVotes;
+import io.nextval.server.consensus.election.RoleChangeVotes;
 import io.nextval.server.consensus.election.SplitVoteGuard;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerFrames;
@@ -246,7 +246,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         RaftGroupId group =
                 RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
         RequestVoteReplyProto reply =
-                LearnerVotes.answer(server.getDivision(group), request, leaderSilent);
+                RoleChangeVotes.answer(server.getDivision(group), request, leaderSilent);
         if (reply == null) {
             reply =
                     splitVoteGuard.answer(

@@ -98,6 +98,7 @@ final class PipelinedAppender extends LogAppenderBase {
 
     private final LogRateLimiter gate = new LogRateLimiter();
     private final PeerConnection connection;
+    private final RoleChangeGate roleChange;
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean pumping = new AtomicBoolean();
@@ -125,7 +126,9 @@ final class PipelinedAppender extends LogAppenderBase {
         PeerService service = (PeerService) server.getRaftServer().getServerRpc();
         this.connection = service.connection(follower.getPeer());
         this.timeoutMillis = service.timeoutMillis();
-        service.logs().replicates(server.getMemberId().getGroupId(), follower);
+        var followers = service.logs().followers(server.getMemberId().getGroupId());
+        followers.put(follower.getId(), follower);
+        this.roleChange = new RoleChangeGate(server, follower.getId(), followers);
     }
 
     @Override
@@ -273,7 +276,7 @@ final class PipelinedAppender extends LogAppenderBase {
             return false;
         }
         long callId = callIds.getAndIncrement();
-        AppendEntriesRequestProto request = newAppendEntriesRequest(callId, withoutEntries);
+        AppendEntriesRequestProto request = nextRequest(callId, withoutEntries);
         if (request == null) {
             return false;
         }
@@ -288,6 +291,27 @@ final class PipelinedAppender extends LogAppenderBase {
         getFollower().updateLastRpcSendTime(entries == 0);
         connection.call(PeerCall.APPEND_ENTRIES, request, new Reply(callId));
         return true;
+    }
+
+    /** Null if there is nothing to send, or if all of it must wait for a {@link RoleChangeGate}. */
+    private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean withoutEntries)
+            throws RaftLogIOException {
+        AppendEntriesRequestProto request = newAppendEntriesRequest(callId, withoutEntries);
+        if (request == null || request.getEntriesCount() == 0) {
+            return request;
+        }
+        long first = request.getEntries(0).getIndex();
+        long last = roleChange.lastIndexToSend();
+        if (last < first) {
+            return null;
+        } else if (last >= first + request.getEntriesCount() - 1) {
+            return request;
+        }
+        return request.toBuilder()
+                .setLeaderCommit(Math.min(request.getLeaderCommit(), last))
+                .clearEntries()
+                .addAllEntries(request.getEntriesList().subList(0, (int) (last - first + 1)))
+                .build();
     }
 
     /**

@@ -61,11 +61,9 @@ final class StalledLogs {
         groups.put(group, new Progress());
     }
 
-    /** This node has begun to replicate a group to a follower. Any thread. */
-    void replicates(RaftGroupId group, FollowerInfo follower) {
-        followers
-                .computeIfAbsent(group, id -> new ConcurrentHashMap<>())
-                .put(follower.getId(), follower);
+    /** What this node knows of a group's followers. Each appender adds its own. Any thread. */
+    Map<RaftPeerId, FollowerInfo> followers(RaftGroupId group) {
+        return followers.computeIfAbsent(group, id -> new ConcurrentHashMap<>());
     }
 
     /** The last entry that a follower of this leader has on disk. Any thread. */

@@ -14,11 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** A real learner is asked for its vote by candidates whose logs have its promotion. */
+/** A real node is asked for its vote by candidates whose logs have a promotion that it lacks. */
 @Timeout(60)
-class LearnerVotesTest {
+class RoleChangeVotesTest {
     @TempDir Path directory;
 
     @Test
@@ -31,6 +32,21 @@ class LearnerVotesTest {
 
             assertThat(learner.grants("n3", 1, 0, true)).as("with a shorter log").isFalse();
             assertThat(learner.info().getCurrentTerm()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aVoterVotesForAnUnknownCandidateOnlyIfItsLogIsLonger() throws IOException {
+        try (LiveFollower voter =
+                new LiveFollower(directory, CompletableFuture.completedFuture(null), 1)) {
+            voter.append(1, 0, 2);
+
+            assertThat(voter.grants("n4", 2, 1, false)).as("with the same log").isFalse();
+            assertThat(voter.grants("n4", 2, 5, false)).isTrue();
+
+            assertThat(voter.grants("n3", 2, 5, false)).as("a known candidate").isFalse();
+            assertThat(voter.grants("n3", 3, 5, false)).as("in the next term").isTrue();
+            assertThat(voter.grants("n4", 3, 5, false)).as("after that vote").isFalse();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.nextval.server.consensus.election;
 
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -15,18 +14,21 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 
 /**
- * Lets a learner vote when it is asked to. Stateless; blocks.
+ * Answers the vote requests that Ratis 3.3.0 refuses because of a node's role. Raft's rule is that
+ * every server answers by its term and log alone: only a leader can tell a node of a change of
+ * roles, so a group that needs such a vote would never elect one. Stateless; blocks.
  *
- * <p>A candidate asks only the voters of its own configuration, so the learner is being promoted.
- * Ratis 3.3.0 refuses until the learner has the entry that completes the promotion, which only a
- * leader can send. If the leader is lost meanwhile and the new quorum needs the learner, the group
- * never elects another. Raft's rule is that every server answers by its term and log alone.
+ * <ul>
+ *   <li>A learner votes. A candidate asks only the voters of its own configuration, so the learner
+ *       is being promoted or demoted.
+ *   <li>A voter that has missed a promotion votes for the promoted node, whose log is longer.
+ * </ul>
  */
-public final class LearnerVotes {
-    private LearnerVotes() {}
+public final class RoleChangeVotes {
+    private RoleChangeVotes() {}
 
     /**
-     * The answer of a learner; null if this node is a voter, for which Ratis answers.
+     * Returns null if the request is one for Ratis to answer.
      *
      * @param leaderSilent see {@link LeaderSilenceDetector#isDue}
      */
@@ -35,27 +37,21 @@ public final class LearnerVotes {
             throws IOException {
         synchronized (member) {
             DivisionInfo info = member.getInfo();
-            // A learner that starts in the middle of its promotion is a follower that waits for a
-            // leader.
-            LifeCycle.State life = info.getLifeCycleState();
-            if (!(life == LifeCycle.State.RUNNING
-                    ? info.isListener()
-                    : life == LifeCycle.State.STARTING
-                            && info.isFollower()
-                            && !member.getRaftConf()
-                                    .getPreviousPeers(RaftPeerRole.LISTENER)
-                                    .isEmpty())) {
-                return null;
-            }
             RaftRpcRequestProto from = request.getServerRequest();
             RaftPeerId candidate = RaftPeerId.valueOf(from.getRequestorId());
+            boolean learner = isLearner(member);
+            if (!learner && !knowsNoSuchVoter(member, candidate)) {
+                return null;
+            }
             TermIndex last = RatisInternals.lastEntry(member);
-            boolean eligible =
-                    request.getCandidateTerm() >= info.getCurrentTerm()
-                            && (last == null
-                                    || TermIndex.valueOf(request.getCandidateLastEntry())
-                                                    .compareTo(last)
-                                            >= 0);
+            int ahead =
+                    last == null
+                            ? 1
+                            : TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last);
+            if (!learner && ahead <= 0) {
+                return null; // it is the candidate that has missed a change
+            }
+            boolean eligible = request.getCandidateTerm() >= info.getCurrentTerm() && ahead >= 0;
             boolean granted =
                     eligible
                             && (request.getPreVote()
@@ -74,5 +70,23 @@ public final class LearnerVotes {
                     .setLastEntry((last == null ? TermIndex.INITIAL_VALUE : last).toProto())
                     .build();
         }
+    }
+
+    /** A node that starts while its role changes is a follower that waits for a leader. */
+    private static boolean isLearner(RaftServer.Division member) {
+        DivisionInfo info = member.getInfo();
+        LifeCycle.State life = info.getLifeCycleState();
+        return life == LifeCycle.State.RUNNING
+                ? info.isListener()
+                : life == LifeCycle.State.STARTING
+                        && info.isFollower()
+                        && !member.getRaftConf().getPreviousPeers().isEmpty();
+    }
+
+    private static boolean knowsNoSuchVoter(RaftServer.Division member, RaftPeerId candidate) {
+        return member.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
+                && !member.getInfo().isLeader()
+                && member.getRaftConf().getCurrentPeers().stream()
+                        .noneMatch(voter -> voter.getId().equals(candidate));
     }
 }
