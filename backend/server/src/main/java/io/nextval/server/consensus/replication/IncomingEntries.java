@@ -103,8 +103,8 @@ public final class IncomingEntries {
         ready.add(group);
     }
 
-    /** A group takes no entries any more; any thread. */
-    void end(RaftGroupId group) {
+    /** A group takes no entries or snapshots any more. Blocks while a chunk is being installed. */
+    synchronized void end(RaftGroupId group) {
         ready.remove(group);
     }
 

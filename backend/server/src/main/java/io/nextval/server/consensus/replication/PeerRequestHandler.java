@@ -267,22 +267,24 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             throws IOException {
         RaftGroupId group =
                 RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-        if (!entries.ready(group)) {
-            throw new ServerNotReadyException("group " + group + " is starting or closing");
+        // Ratis writes part of a snapshot outside its own lock, and accepts one even while it opens
+        // the group. This lock also keeps the group from being reopened meanwhile.
+        synchronized (entries) {
+            if (!entries.ready(group)) {
+                throw new ServerNotReadyException("group " + group + " is starting or closing");
+            }
+            RaftServer.Division member = server.getDivision(group);
+            if (KnownSnapshots.knows(member, request)) {
+                return KnownSnapshots.answer(member, request);
+            }
+            InstallSnapshotReplyProto reply = ReceivedConfiguration.install(member, request);
+            if (reply.getResult() == InstallSnapshotResult.SUCCESS
+                    && request.getSnapshotChunk().getDone()) {
+                loop.execute(() -> entries.logReplaced(group));
+                DurableVotes.forceTerm(member, request.getLeaderTerm(), disk);
+            }
+            return reply;
         }
-        if (KnownSnapshots.knows(server.getDivision(group), request)) {
-            return KnownSnapshots.answer(server.getDivision(group), request);
-        }
-        InstallSnapshotReplyProto reply;
-        synchronized (entries) { // Ratis writes some of it outside of its own lock
-            reply = ReceivedConfiguration.install(server.getDivision(group), request);
-        }
-        if (reply.getResult() == InstallSnapshotResult.SUCCESS
-                && request.getSnapshotChunk().getDone()) {
-            loop.execute(() -> entries.logReplaced(group));
-            DurableVotes.forceTerm(server.getDivision(group), request.getLeaderTerm(), disk);
-        }
-        return reply;
     }
 
     private void run(

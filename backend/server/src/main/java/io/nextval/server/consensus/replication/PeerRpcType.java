@@ -56,7 +56,7 @@ public final class PeerRpcType implements RpcType {
         ((PeerService) server.getServerRpc()).entries().logFailed(group);
     }
 
-    /** Has a group of a server refuse all entries, before it closes. */
+    /** Has a group of a server refuse all entries and snapshots, before it closes. Blocks. */
     public static void refuseEntries(RaftServer server, RaftGroupId group) {
         ((PeerService) server.getServerRpc()).entries().end(group);
     }

@@ -4,22 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.consensus.transport.LiveFollower;
-import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PlayedFollower;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
@@ -116,26 +110,7 @@ class LeaderSilenceDetectorTest {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
             n3.keepVote();
-            InstallSnapshotRequestProto firstChunk =
-                    InstallSnapshotRequestProto.newBuilder()
-                            .setServerRequest(n1.entries(1, 0, 0).getServerRequest())
-                            .setLeaderTerm(1)
-                            .setSnapshotChunk(
-                                    SnapshotChunkProto.newBuilder()
-                                            .setRequestId(UUID.randomUUID().toString())
-                                            .setTermIndex(
-                                                    TermIndexProto.newBuilder()
-                                                            .setTerm(1)
-                                                            .setIndex(4)))
-                            .build();
-            InstallSnapshotReplyProto reply =
-                    n1.leader()
-                            .ask(
-                                    PeerCall.INSTALL_SNAPSHOT,
-                                    firstChunk,
-                                    InstallSnapshotReplyProto.parser(),
-                                    LiveFollower.LIMIT_MILLIS);
-            assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.SUCCESS);
+            assertThat(n1.sendFirstChunk().join()).isEqualTo(InstallSnapshotResult.SUCCESS);
 
             await("n1 supports n3").atMost(LIMIT).until(() -> n1.grants("n3", 1, 5, true));
         }

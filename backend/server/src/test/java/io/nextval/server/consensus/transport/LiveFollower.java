@@ -13,6 +13,10 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -37,6 +41,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -164,6 +169,26 @@ public final class LiveFollower implements Closeable {
                         AppendEntriesReplyProto.parser(),
                         LIMIT_MILLIS)
                 .getResult();
+    }
+
+    /** Begins to send a snapshot up to entry 4 of term 1. */
+    public CompletableFuture<InstallSnapshotResult> sendFirstChunk() {
+        SnapshotChunkProto.Builder chunk =
+                SnapshotChunkProto.newBuilder()
+                        .setRequestId(UUID.randomUUID().toString())
+                        .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(4));
+        InstallSnapshotRequestProto request =
+                InstallSnapshotRequestProto.newBuilder()
+                        .setServerRequest(entries(1, 0, 0).getServerRequest())
+                        .setLeaderTerm(1)
+                        .setSnapshotChunk(chunk)
+                        .build();
+        return leader.asked(
+                        PeerCall.INSTALL_SNAPSHOT,
+                        request,
+                        InstallSnapshotReplyProto.parser(),
+                        LIMIT_MILLIS)
+                .thenApply(InstallSnapshotReplyProto::getResult);
     }
 
     /** Asks for its vote on behalf of a candidate whose log ends at this index of term 1. */
