@@ -58,12 +58,23 @@ public final class VoteRequest {
                                     RequestVoteReplyProto.parser(),
                                     timeoutMillis));
             if (repeats == REPEATS_MAX || !mayChange(reply)) {
-                return reply;
+                return countable(reply);
             }
             await(
                     new CompletableFuture<Boolean>()
                             .completeOnTimeout(true, REPEAT_MILLIS, TimeUnit.MILLISECONDS));
         }
+    }
+
+    /**
+     * Ratis ignores a voter that reports an empty log, because it may have lost its disk. Such a
+     * node does not start here. But a voter that was down during a new group's first election has
+     * an empty log too, and only a leader can fill it.
+     */
+    private static RequestVoteReplyProto countable(RequestVoteReplyProto reply) {
+        return reply.getLastEntry().getTerm() > 0
+                ? reply
+                : reply.toBuilder().clearLastEntry().build();
     }
 
     private boolean mayChange(RequestVoteReplyProto reply) {

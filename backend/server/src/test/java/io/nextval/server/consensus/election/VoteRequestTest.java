@@ -26,6 +26,21 @@ class VoteRequestTest {
     @TempDir Path directory;
 
     @Test
+    void theVoteOfANodeThatMissedTheFirstEntryCounts() throws Exception {
+        try (PlayedFollower n3 = new PlayedFollower();
+                LiveFollower n1 =
+                        new LiveFollower(
+                                directory, CompletableFuture.completedFuture(null), n3.port())) {
+            n3.reportEmptyLog();
+            n1.append(1, 0, 1);
+            n1.append(1, 1, 0);
+            assertThat(n1.division().getRaftLog().getLastCommittedIndex()).isZero();
+
+            await("n1 leads").atMost(LIMIT).until(() -> n1.info().isLeader());
+        }
+    }
+
+    @Test
     void aCandidateThatWaitsForAHungVoterStillVotesForABetterOne() throws Exception {
         try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LiveFollower n1 =

@@ -9,6 +9,8 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.function.CheckedRunnable;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,7 @@ public final class PlayedFollower implements Closeable {
 
     private volatile @Nullable Socket connection;
     private volatile boolean keepsVote;
+    private volatile TermIndexProto lastEntry = TermIndexProto.getDefaultInstance();
     private volatile CheckedRunnable<IOException> beforePreVote = () -> {};
     private final AtomicInteger votesAsked = new AtomicInteger();
 
@@ -93,6 +96,11 @@ public final class PlayedFollower implements Closeable {
     /** From here on it votes for nobody. */
     public void keepVote() {
         keepsVote = true;
+    }
+
+    /** From here on its votes say that its log is empty. */
+    public void reportEmptyLog() {
+        lastEntry = TermIndex.INITIAL_VALUE.toProto();
     }
 
     /** Takes {@link #keepVote} back. */
@@ -191,6 +199,7 @@ public final class PlayedFollower implements Closeable {
                                 header(request.getServerRequest()).toBuilder()
                                         .setSuccess(!keepsVote))
                         .setTerm(request.getCandidateTerm())
+                        .setLastEntry(lastEntry)
                         .build());
     }
 
