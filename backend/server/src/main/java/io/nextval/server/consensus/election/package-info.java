@@ -14,7 +14,10 @@
  *   <li>Unreachable voters do not hold up a candidate ({@code VoteRequest}).
  * </ul>
  *
- * <p>These classes change only pre-votes and the timing of elections, so they cannot affect safety.
+ * <p>These rules change only pre-votes and the timing of elections, so they cannot affect safety.
+ * Two others concern real votes, and can: {@code RoleChangeVotes} must keep Raft's checks of term
+ * and log, and {@code VoteRequest} counts voters with an empty log, which relies on the startup
+ * check for a lost disk.
  */
 @NullMarked
 package io.nextval.server.consensus.election;
