@@ -71,6 +71,9 @@ final class RetryingCall {
     private boolean uncertain;
     private String reason = "";
 
+    /** What the last reply said about a missing leader. Attempts on dead nodes must not hide it. */
+    private String noLeader = "";
+
     /** Creates a call to the leader of {@code group}, or to any node if {@code group} is null. */
     RetryingCall(
             Cluster cluster,
@@ -209,7 +212,7 @@ final class RetryingCall {
             return unreachable;
         }
         boolean waiting = reason.isEmpty() || (exchange != null && isOverdue(exchange));
-        return waiting && node != null ? node + " has not replied" : reason;
+        return (waiting && node != null ? node + " has not replied" : reason) + noLeader;
     }
 
     private boolean isOverdue(Exchange sent) {
@@ -310,6 +313,7 @@ final class RetryingCall {
      */
     private boolean refused(Frame reply, Deadline deadline) {
         boolean steppedDown = false;
+        noLeader = "";
         if (reply instanceof Failure failure) {
             steppedDown = !uncertain && failure.retry() == Retry.UNKNOWN;
             uncertain |= steppedDown;
@@ -317,7 +321,16 @@ final class RetryingCall {
             reason = node + ": " + failure.message();
         } else if (reply instanceof Redirect redirect) {
             refusal = null;
-            reason = node + ": redirected, " + redirect.reason() + " " + redirect.leaderNodeId();
+            String named = redirect.leaderNodeId();
+            reason = (node + ": redirected, " + redirect.reason() + " " + named).strip();
+            if (redirect.reason() == RedirectReason.NOT_LEADER && named.isEmpty()) {
+                noLeader =
+                        "; "
+                                + node
+                                + " knows no leader of group "
+                                + redirect.group()
+                                + ", which may have lost its quorum: run nextval status";
+            }
             Node at = node;
             // The node routes a query by its own slot map, which may be newer than this client's.
             boolean query = request instanceof Execute execute && execute.ticket() == null;

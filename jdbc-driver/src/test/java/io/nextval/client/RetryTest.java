@@ -371,6 +371,7 @@ class RetryTest {
                 .isInstanceOfSatisfying(
                         ClientException.class, e -> assertThat(e.sqlState()).isEqualTo("NV001"))
                 .hasMessageContaining("NOT_LEADER")
+                .hasMessageContaining("no leader of group 1, which may have lost its quorum")
                 .hasMessageContaining("no number was consumed");
         for (int i = 0; i < 3; i++) {
             cluster.node(i).script(request -> new Obey());
