@@ -7,6 +7,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.MisplacedLogs;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerPort;
 
@@ -78,7 +79,10 @@ public final class ClusterBootstrap {
             throw LostDirectoryMessages.of(
                     config,
                     identity.peers(),
-                    "has lost the log of group " + lost + ", or a part of it");
+                    "has lost the log of group "
+                            + lost
+                            + ", or a part of it"
+                            + MisplacedLogs.hint(directory.raft()));
         }
     }
 

@@ -8,6 +8,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,14 +23,26 @@ final class RaftSettings {
 
     /** Properties of the server with this directory; single: nobody else stands for election. */
     static RaftProperties server(Path storage, boolean single) {
-        RaftProperties p = new RaftProperties();
-        RaftServerConfigKeys.setStorageDir(p, List.of(storage.toFile()));
+        RaftProperties p = storedIn(storage);
         RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
         elections(p, single);
         log(p);
         snapshots(p);
         threads(p);
         return p;
+    }
+
+    /** Ratis' own setter stores text, which it splits at commas and searches for variables. */
+    private static RaftProperties storedIn(Path storage) {
+        List<File> directories = List.of(storage.toFile().getAbsoluteFile());
+        return new RaftProperties() {
+            @Override
+            public List<File> getFiles(String name, List<File> defaultValue) {
+                return name.equals(RaftServerConfigKeys.STORAGE_DIR_KEY)
+                        ? directories
+                        : super.getFiles(name, defaultValue);
+            }
+        };
     }
 
     /** Properties of a short-lived client to the Raft port of a peer. */
