@@ -3,7 +3,9 @@ package io.nextval.server.cluster.leadership;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -21,9 +23,12 @@ public final class PartialPartition {
     /** A node may hear of a new leader a moment later than the others do. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final RaftNode raft;
     private final TransferCandidates transferCandidates;
     private final Handover handover;
+    private final Map<Integer, Long> lastClosedNanos = new HashMap<>();
     private long moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
     private boolean announced;
 
@@ -39,7 +44,7 @@ public final class PartialPartition {
 
     /** Call it several times a second. Blocks while it asks other nodes and hands groups over. */
     public void tick() {
-        if (transferCandidates.hearsAllLeaders()
+        if (!missesLeader()
                 || raft.diskOverdue()
                 || raft.replicas().stream().noneMatch(GroupReplica::leading)) {
             moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
@@ -52,10 +57,27 @@ public final class PartialPartition {
                     transferCandidates.connected().stream()
                             .sorted(LeaderLayout.zoneFirst(raft.replicas().get(0).state()))
                             .toList();
-            if (!transferCandidates.hearsAllLeaders()) {
+            if (missesLeader()) {
                 handover.run(replica -> connected);
             }
             moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
         }
+    }
+
+    /**
+     * A replica that is {@linkplain RaftNode#reopen reopened} hears nothing while it is closed, and
+     * until the next heartbeat. That says nothing about the network.
+     */
+    private boolean missesLeader() {
+        long now = System.nanoTime();
+        lastClosedNanos.values().removeIf(closed -> now - closed > HEARTBEAT_NANOS);
+        boolean misses = false;
+        for (GroupReplica replica : raft.replicas()) {
+            if (!raft.exists(replica)) {
+                lastClosedNanos.put(replica.group(), now);
+            }
+            misses |= replica.leader().isEmpty() && !lastClosedNanos.containsKey(replica.group());
+        }
+        return misses;
     }
 }
