@@ -45,6 +45,21 @@ public final class Link implements AutoCloseable {
 
         public void unblock() {
             blocks.decrementAndGet();
+            wake();
+        }
+
+        private synchronized void wake() {
+            notifyAll();
+        }
+
+        /**
+         * Must not poll: nodes keep reconnecting, so a long partition holds so many connections
+         * that polling would starve the nodes of CPU.
+         */
+        private synchronized void awaitUnblocked(Socket to) throws InterruptedException {
+            while (blocks.get() > 0 && !to.isClosed()) {
+                wait();
+            }
         }
 
         /** Adds to the latency; a negative duration takes that back. */
@@ -91,6 +106,8 @@ public final class Link implements AutoCloseable {
     /** Ends the open connections, and discards what they hold. */
     public void reset() {
         connections.forEach(this::discard);
+        requests.wake();
+        replies.wake();
     }
 
     @Override
@@ -230,9 +247,7 @@ public final class Link implements AutoCloseable {
                     while (chunk.dueNanos() - System.nanoTime() > 0) {
                         LockSupport.parkNanos(chunk.dueNanos() - System.nanoTime());
                     }
-                    while (direction.blocks.get() > 0 && !to.isClosed()) {
-                        LockSupport.parkNanos(POLL_NANOS);
-                    }
+                    direction.awaitUnblocked(to);
                     write(chunk.bytes().array(), chunk.bytes().limit());
                     undelivered.decrementAndGet();
                 }

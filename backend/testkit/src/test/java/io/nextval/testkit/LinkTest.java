@@ -49,6 +49,29 @@ class LinkTest {
     }
 
     @Test
+    void holdsDataWithoutPollingUntilTheConnectionIsReset() throws IOException {
+        try (ServerSocket target = listen();
+                Link link = new Link(proxy);
+                Socket client = connect();
+                Socket server = accept(target, client)) {
+            link.requests().block();
+            client.getOutputStream().write(1);
+            await().until(LinkTest::aThreadWaitsWithoutTimeout);
+
+            link.reset();
+
+            assertThat(server.getInputStream().read()).isEqualTo(-1);
+            await().until(() -> !aThreadWaitsWithoutTimeout());
+        }
+    }
+
+    private static boolean aThreadWaitsWithoutTimeout() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("link"))
+                .anyMatch(thread -> thread.getState() == Thread.State.WAITING);
+    }
+
+    @Test
     void delaysDataAndThenPassesOnTheEndOfTheStream() throws IOException {
         Duration delay = Duration.ofMillis(SILENCE_MILLIS);
         try (ServerSocket target = listen();
