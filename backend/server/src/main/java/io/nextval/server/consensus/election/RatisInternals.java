@@ -2,6 +2,7 @@ package io.nextval.server.consensus.election;
 
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +12,10 @@ import java.lang.reflect.Method;
 import java.util.Objects;
 
 /**
- * The election steps that Ratis 3.3.0 does not make public, called by reflection. Stateless. A
- * caller that changes anything must hold the member's monitor, as Ratis does for the same steps.
+ * The steps that Ratis 3.3.0 does not make public, called by reflection. Stateless. A caller that
+ * changes anything must hold the member's monitor, as Ratis does for the same steps.
  */
-final class RatisInternals {
+public final class RatisInternals {
     private RatisInternals() {}
 
     /** The last entry of the log, or of the snapshot if the log is empty; null without both. */
@@ -51,6 +52,11 @@ final class RatisInternals {
     static void becomeCandidate(RaftServer.Division member, long latestTerm) throws IOException {
         call(state(member), "updateCurrentTerm", long.class, latestTerm);
         call(member, "changeToCandidate", boolean.class, true);
+    }
+
+    /** Makes a leader treat a follower as a member, and no longer as a node that is being added. */
+    public static void markCaughtUp(FollowerInfo follower) throws IOException {
+        call(follower, "catchUp");
     }
 
     private static Object state(RaftServer.Division member) throws IOException {

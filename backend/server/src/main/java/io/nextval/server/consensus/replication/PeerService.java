@@ -82,7 +82,7 @@ final class PeerService implements RaftServerRpc {
     /** For votes, elections and snapshots, so that a hung disk leaves the other threads free. */
     private final ThreadPoolExecutor writing = pool("peer-write");
 
-    /** At most two a group are busy. Not with the others, whose calls may wait for this one. */
+    /** A few per group are busy. Not with the others, whose calls may wait for this one. */
     private final ExecutorService waiting =
             Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term-change", true));
 
@@ -268,6 +268,11 @@ final class PeerService implements RaftServerRpc {
     /** The event loop of all connections. */
     Executor loop() {
         return loops;
+    }
+
+    /** For work that waits for a group's lock. */
+    Executor waiting() {
+        return waiting;
     }
 
     long timeoutMillis() {

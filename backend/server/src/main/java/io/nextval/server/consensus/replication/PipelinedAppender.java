@@ -99,6 +99,7 @@ final class PipelinedAppender extends LogAppenderBase {
     private final LogRateLimiter gate = new LogRateLimiter();
     private final PeerConnection connection;
     private final RoleChangeGate roleChange;
+    private final JoiningFollower joining;
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicBoolean pumping = new AtomicBoolean();
@@ -129,6 +130,7 @@ final class PipelinedAppender extends LogAppenderBase {
         var followers = service.logs().followers(server.getMemberId().getGroupId());
         followers.put(follower.getId(), follower);
         this.roleChange = new RoleChangeGate(server, follower.getId(), followers);
+        this.joining = new JoiningFollower(server, state, follower, service);
     }
 
     @Override
@@ -332,7 +334,7 @@ final class PipelinedAppender extends LogAppenderBase {
                 sendWhatIsDue();
             }
             breakSilence();
-            checkSilentNewcomer();
+            joining.check();
             getLeaderState().checkHealth(getFollower());
             long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
             getEventAwaitForSignal().await(Math.max(1, wait), TimeUnit.MILLISECONDS);
@@ -363,19 +365,6 @@ final class PipelinedAppender extends LogAppenderBase {
         }
         if (oldest != null && oldest.sent.elapsedTimeMs() > timeoutMillis) {
             connection.reset("no answer within " + timeoutMillis + " ms; " + progress());
-        }
-    }
-
-    /**
-     * Has Ratis check whether to give up adding a node. By itself it checks only when that node
-     * answers or the group is idle, so under load a silent node would block all membership changes
-     * for ever.
-     */
-    private void checkSilentNewcomer() {
-        FollowerInfo follower = getFollower();
-        if (getLeaderState().isFollowerBootstrapping(follower)
-                && follower.getLastRpcResponseTime().elapsedTimeMs() > timeoutMillis) {
-            getLeaderState().onFollowerSuccessAppendEntries(follower); // only schedules the check
         }
     }
 

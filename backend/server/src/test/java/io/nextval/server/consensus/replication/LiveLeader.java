@@ -8,6 +8,7 @@ import io.nextval.server.security.tls.ServerTls;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -17,7 +18,10 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -29,6 +33,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -90,6 +95,8 @@ public final class LiveLeader implements Closeable {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(200));
         RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(timeoutMillis));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, QUIET);
+        // Ratis takes a new node to have been silent for one election timeout already.
+        RaftServerConfigKeys.setStagingTimeout(p, QUIET.add(QUIET).add(millis(3_000)));
         RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
         RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(1));
         RaftServerConfigKeys.Log.setPreallocatedSize(p, SizeInBytes.valueOf(1));
@@ -164,6 +171,26 @@ public final class LiveLeader implements Closeable {
 
     int port() {
         return port.address().port();
+    }
+
+    /** Adds a learner, and returns whether the group has committed that. */
+    boolean addLearner(String id, int learnerPort) throws IOException {
+        RaftConfiguration now = division.getRaftConf();
+        List<RaftPeer> learners = new ArrayList<>(now.getAllPeers(RaftPeerRole.LISTENER));
+        learners.add(peer(id, learnerPort));
+        List<RaftPeer> voters = List.copyOf(now.getCurrentPeers());
+        try {
+            return server.setConfiguration(
+                            new SetConfigurationRequest(
+                                    client, ID, group, ++calls, voters, learners))
+                    .isSuccess();
+        } catch (ReconfigurationTimeoutException e) {
+            return false;
+        }
+    }
+
+    long lastIndex() {
+        return division.getRaftLog().getNextIndex() - 1;
     }
 
     /** Saves the state, and drops from the log what it stands for. */

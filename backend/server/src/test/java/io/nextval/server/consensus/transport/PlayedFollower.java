@@ -74,6 +74,8 @@ public final class PlayedFollower implements Closeable {
 
     private volatile @Nullable Socket connection;
     private volatile boolean keepsVote;
+    private volatile boolean confirmsAll;
+    private volatile long term;
     private volatile TermIndexProto lastEntry = TermIndexProto.getDefaultInstance();
     private volatile CheckedRunnable<IOException> beforePreVote = () -> {};
     private final AtomicInteger votesAsked = new AtomicInteger();
@@ -91,6 +93,17 @@ public final class PlayedFollower implements Closeable {
 
     public int port() {
         return port.getLocalPort();
+    }
+
+    /** From here on it confirms entries by itself. */
+    public PlayedFollower confirmAll() {
+        confirmsAll = true;
+        return this;
+    }
+
+    /** From here on it refuses leaders of earlier terms. */
+    public void enterTerm(long later) {
+        term = later;
     }
 
     /** From here on it votes for nobody. */
@@ -221,7 +234,18 @@ public final class PlayedFollower implements Closeable {
         String text = (count > 1 ? first + " to " + last : first) + " after " + (first - 1);
         Request request =
                 new Request(wire, entries.getServerRequest(), entries.getLeaderTerm(), last, text);
-        if (count > 0) {
+        if (request.term < term) {
+            Request outdated = new Request(wire, request.header, term, last, text);
+            answer(outdated, AppendResult.NOT_LEADER, -1, 0, 0);
+        } else if (confirmsAll) {
+            long has = count > 0 ? last : entries.getPreviousLog().getIndex();
+            answer(
+                    request,
+                    AppendResult.SUCCESS,
+                    has,
+                    has + 1,
+                    Math.max(0, Math.min(has, entries.getLeaderCommit())));
+        } else if (count > 0) {
             arrived.add(request);
         } else {
             long committed = Math.min(entries.getLeaderCommit(), confirmed);

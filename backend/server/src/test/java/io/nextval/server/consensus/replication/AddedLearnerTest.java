@@ -1,0 +1,57 @@
+package io.nextval.server.consensus.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.nextval.server.consensus.transport.PlayedFollower;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+
+/** The leader that has added a learner treats it like any other member. */
+@Timeout(60)
+final class AddedLearnerTest {
+    @TempDir Path directory;
+
+    /** The node refuses this leader's entries, so it stays behind until there is an election. */
+    @Test
+    void theLeaderStepsDownForItsHigherTerm() throws Exception {
+        try (PlayedFollower voters = new PlayedFollower().confirmAll();
+                PlayedFollower added = new PlayedFollower().confirmAll();
+                LiveLeader leader =
+                        new LiveLeader(directory, 1_000, voters.port(), voters.port())) {
+            leader.awaitReady();
+            assertThat(leader.addLearner("n4", added.port())).isTrue();
+            voters.keepVote();
+
+            added.enterTerm(1_000);
+
+            await("the leader steps down").until(() -> !leader.leads());
+        }
+    }
+
+    @Test
+    void itStillGetsEntriesAfterAnotherNodeFailedToJoin() throws Exception {
+        try (PlayedFollower members = new PlayedFollower().confirmAll();
+                ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                LiveLeader leader =
+                        new LiveLeader(directory, 1_000, members.port(), members.port())) {
+            leader.awaitReady();
+            assertThat(leader.addLearner("n4", members.port())).isTrue();
+
+            assertThat(leader.addLearner("n5", silent.getLocalPort())).isFalse();
+
+            long next = leader.lastIndex() + 1;
+            leader.writeTo(next);
+            await().untilAsserted(
+                            () ->
+                                    assertThat(leader.progress("n4"))
+                                            .startsWith("has " + next + ","));
+        }
+    }
+}
