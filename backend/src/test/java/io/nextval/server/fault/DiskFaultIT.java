@@ -101,6 +101,65 @@ class DiskFaultIT {
         assertThat(sick.errors()).containsOnlyOnce(OVERDUE).contains("the disk responds again");
     }
 
+    /** The log is on disk by then, and a leader that is not ready accepts no further entry. */
+    @Test
+    void aNewLeaderWhoseDiskHangsWhileItAppliesItsFirstEntryStepsDown() throws Exception {
+        hangDuringTakeover("*/raft-meta.conf*");
+    }
+
+    @Test
+    @Extended
+    void aCandidateWhoseDiskHangsWhileItStoresItsTermOrVoteStallsNoGroup() throws Exception {
+        hangDuringTakeover("*/raft-meta.tmp", "*/current");
+    }
+
+    /** Transfers leadership to a node whose disk hangs at the fsync of each path in turn. */
+    private void hangDuringTakeover(String... patterns) throws Exception {
+        TestCluster cluster = start(3);
+        NodeProcess first = cluster.nodes().get(0);
+        NodeProcess sick = cluster.nodes().get(2);
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            callers.http(sick);
+            for (String pattern : patterns) {
+                prefer(cluster, first);
+                await().during(Duration.ofSeconds(1))
+                        .atMost(PATIENCE)
+                        .until(() -> leadAllGroups(cluster, List.of(first)));
+                callers.forgetWaits();
+
+                long hits = machine(sick).diskHits();
+                machine(sick).hangAtFsyncOf(pattern);
+                prefer(cluster, sick);
+                await(pattern).atMost(PATIENCE).until(() -> machine(sick).diskHits() > hits);
+                long begin = System.nanoTime();
+                // The catalog's group is transferred first, and this statement needs it.
+                Sql.execute(cluster.url(), "CREATE SCHEMA late" + hits);
+                await().atMost(PATIENCE).until(() -> Health.of(sick).status() == 503);
+                await("the other nodes lead all groups")
+                        .atMost(PATIENCE)
+                        .until(() -> leadAllGroups(cluster, others(cluster, sick)));
+                Duration waited = Duration.ofNanos(System.nanoTime() - begin);
+                System.out.println("all groups: " + waited.toMillis() + " ms, " + pattern);
+                assertThat(waited).as(pattern).isLessThan(WAIT_MAX);
+                callers.awaitAnswers(20);
+
+                machine(sick).disk(Disk.HEALTHY);
+                await().atMost(PATIENCE).until(() -> leadAllGroups(cluster, List.of(sick)));
+                callers.awaitAnswers(20);
+                callers.assertWaitedAtMost(WAIT_MAX);
+            }
+        }
+    }
+
+    /** Retries until the node has registered its zone, which is named after it. */
+    private static void prefer(TestCluster cluster, NodeProcess leader) {
+        String sql = "ALTER CLUSTER SET LEADER ZONE '" + leader.id() + "'";
+        await().atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(SQLException.class)
+                .untilAsserted(() -> Sql.execute(cluster.url(), sql));
+    }
+
     @Test
     @Extended
     void aLeaderWithASlowDiskHandsItsGroupsToFasterNodes() throws Exception {
@@ -314,6 +373,7 @@ class DiskFaultIT {
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
         TestCluster cluster = clusters.prepare(size, "--postgres=127.0.0.1:0");
         cluster.nodes().forEach(this::machine);
+        cluster.nodes().forEach(node -> node.startBy(List.of("env", "NEXTVAL_ZONE=" + node.id())));
         cluster.restartAll();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         return cluster;

@@ -10,6 +10,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -50,7 +51,9 @@ public final class FaultyMachine {
     private static final int DISK_HITS = 8;
     private static final int CLOCK_OFFSET_SECONDS = 16;
     private static final int CLOCK_HITS = 24;
-    private static final int CONTROL_BYTES = 32;
+    private static final int ARMED = 32;
+    private static final int HANG_PATTERN = 40;
+    private static final int CONTROL_BYTES = HANG_PATTERN + 256;
 
     private final ByteBuffer control;
 
@@ -113,6 +116,12 @@ public final class FaultyMachine {
 
     public void disk(Disk state) {
         LONG.setVolatile(control, DISK, state.code);
+    }
+
+    /** Makes the whole disk hang from the next fsync of a path that matches this glob pattern. */
+    public void hangAtFsyncOf(String pattern) {
+        control.put(HANG_PATTERN, (pattern + '\0').getBytes(StandardCharsets.UTF_8));
+        LONG.setVolatile(control, ARMED, 1L);
     }
 
     /** How many system calls a disk fault has delayed or failed so far. */

@@ -6,6 +6,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -23,6 +24,8 @@ struct control {
     int64_t disk_hits;
     int64_t clock_offset_seconds;
     int64_t clock_hits;
+    int64_t armed;
+    char hang_pattern[256];
 };
 
 static struct control unattached;
@@ -47,8 +50,21 @@ __attribute__((constructor)) static void attach(void) {
 
 static void count(volatile int64_t *hits) { __atomic_add_fetch(hits, 1, __ATOMIC_RELAXED); }
 
+static const char *path_of(int file, char path[PATH_MAX]) {
+    char link[32];
+    snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+    ssize_t length = readlink(link, path, PATH_MAX - 1);
+    path[length < 0 ? 0 : length] = 0;
+    return path;
+}
+
 /* Delays a sync, and returns whether it is to fail. */
-static int sync_fails(void) {
+static int sync_fails(int file) {
+    char path[PATH_MAX];
+    if (control->armed && fnmatch((char *) control->hang_pattern, path_of(file, path), 0) == 0) {
+        control->disk = HUNG;
+        control->armed = 0;
+    }
     int64_t disk = control->disk;
     if (disk == HEALTHY || disk == FULL) {
         return 0;
@@ -68,11 +84,8 @@ static int write_fails(int file) {
     if (control->disk != FULL) {
         return 0;
     }
-    char link[32];
     char path[PATH_MAX];
-    snprintf(link, sizeof link, "/proc/self/fd/%d", file);
-    ssize_t length = readlink(link, path, sizeof path);
-    if (length < (ssize_t) strlen(data) || strncmp(path, data, strlen(data)) != 0) {
+    if (strncmp(path_of(file, path), data, strlen(data)) != 0) {
         return 0;
     }
     count(&control->disk_hits);
@@ -82,12 +95,12 @@ static int write_fails(int file) {
 
 int fsync(int file) {
     REAL(fsync);
-    return sync_fails() ? -1 : real(file);
+    return sync_fails(file) ? -1 : real(file);
 }
 
 int fdatasync(int file) {
     REAL(fdatasync);
-    return sync_fails() ? -1 : real(file);
+    return sync_fails(file) ? -1 : real(file);
 }
 
 ssize_t write(int file, const void *bytes, size_t length) {

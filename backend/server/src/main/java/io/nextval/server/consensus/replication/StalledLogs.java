@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Follows the flush index of each log for {@link DiskWatch}, and makes a leader with a stalled disk
@@ -30,11 +31,21 @@ import java.util.concurrent.ConcurrentHashMap;
  * one may be cut off from the leader alone, and the others refuse to vote while they hear the
  * leader. The leader stays if the other voters are too few for a quorum, and so do all leaders when
  * all disks hang: they continue as soon as the disks do, without an election.
+ *
+ * <p><b>A flushed log can stall too.</b> Ratis calls fsync while it applies a configuration entry,
+ * and every term begins with one. A leader that hangs there may never get another entry, so no
+ * voter can overtake it. It steps down if another voter responds, which one with a stalled disk
+ * does not. That is weaker evidence, so the leader waits longer: disks that are all slow must not
+ * depose each new leader in turn.
  */
 final class StalledLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StalledLogs.class);
 
     private static final int OVERTAKEN_LOOKS_MIN = 5;
+    private static final int UNAPPLIED_LOOKS_MIN = 25;
+
+    /** Two heartbeats. */
+    private static final long RESPONDING_MILLIS_MAX = 600;
 
     private final RaftServer server;
     private final DiskWatch disk;
@@ -49,6 +60,8 @@ final class StalledLogs {
         private long flushed = RaftLog.INVALID_LOG_INDEX;
         private int waitingLooks;
         private int overtakenLooks;
+        private long applied = RaftLog.INVALID_LOG_INDEX;
+        private int unappliedLooks;
     }
 
     StalledLogs(RaftServer server, DiskWatch disk, StepDown stepDown) {
@@ -80,7 +93,8 @@ final class StalledLogs {
             try {
                 RaftServer.Division member = server.getDivision(group.getKey());
                 if (member.getInfo().isAlive()) {
-                    flushed |= tick(member, group.getValue());
+                    flushed |= checkFlushing(member, group.getValue());
+                    checkApplying(member, group.getValue());
                     waitingLooks = Math.max(waitingLooks, group.getValue().waitingLooks);
                     replicated |= member.getRaftConf().getCurrentPeers().size() > 1;
                 }
@@ -92,7 +106,7 @@ final class StalledLogs {
     }
 
     /** Returns whether the log has flushed entries since the last look. */
-    private boolean tick(RaftServer.Division member, Progress progress) {
+    private boolean checkFlushing(RaftServer.Division member, Progress progress) {
         RaftLog log = member.getRaftLog();
         long flushed = log.getFlushIndex();
         boolean moved = flushed != progress.flushed;
@@ -103,36 +117,61 @@ final class StalledLogs {
             return moved;
         }
         progress.waitingLooks++;
-        List<RaftPeer> ahead = votersAhead(member, flushed);
+        List<RaftPeer> ahead = otherVoters(member, voter -> voter.getMatchIndex() > flushed);
         progress.overtakenLooks = ahead.isEmpty() ? 0 : progress.overtakenLooks + 1;
         if (progress.overtakenLooks >= OVERTAKEN_LOOKS_MIN && disk.stalled()) {
             progress.overtakenLooks = 0;
-            // A successor skips the pre-vote. If it reaches no quorum, it only delays the others.
-            boolean quorum = ahead.size() * 2 > member.getRaftConf().getCurrentPeers().size();
-            stepDown.begin(
-                    member.getMemberId().getGroupId(),
-                    "an fsync is overdue",
-                    quorum ? ahead : List.of());
+            stepDown(member, ahead);
         }
         return false;
     }
 
-    /** The voters that have more on disk than this leader; none if every quorum needs it. */
-    private List<RaftPeer> votersAhead(RaftServer.Division member, long flushed) {
+    private void checkApplying(RaftServer.Division member, Progress progress) {
+        long applied = member.getInfo().getLastAppliedIndex();
+        boolean stuck =
+                applied == progress.applied
+                        && applied < member.getRaftLog().getLastCommittedIndex();
+        progress.applied = applied;
+        progress.unappliedLooks = stuck ? progress.unappliedLooks + 1 : 0;
+        if (progress.unappliedLooks >= UNAPPLIED_LOOKS_MIN && disk.stalled()) {
+            List<RaftPeer> responding = otherVoters(member, StalledLogs::responds);
+            if (!responding.isEmpty()) {
+                progress.unappliedLooks = 0;
+                stepDown(member, responding);
+            }
+        }
+    }
+
+    private static boolean responds(FollowerInfo follower) {
+        return follower.getLastRpcResponseTime().elapsedTimeMs() < RESPONDING_MILLIS_MAX;
+    }
+
+    private void stepDown(RaftServer.Division member, List<RaftPeer> healthy) {
+        // A successor skips the pre-vote. If it reaches no quorum, it only delays the others.
+        boolean quorum = healthy.size() * 2 > member.getRaftConf().getCurrentPeers().size();
+        stepDown.begin(
+                member.getMemberId().getGroupId(),
+                "an fsync is overdue",
+                quorum ? healthy : List.of());
+    }
+
+    /** This leader's fellow voters that meet a condition; none if every quorum needs the leader. */
+    private List<RaftPeer> otherVoters(
+            RaftServer.Division member, Predicate<FollowerInfo> condition) {
         if (!member.getInfo().isLeader()) {
             return List.of();
         }
         Map<RaftPeerId, FollowerInfo> known =
                 followers.getOrDefault(member.getMemberId().getGroupId(), Map.of());
         Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
-        List<RaftPeer> ahead = new ArrayList<>();
+        List<RaftPeer> matching = new ArrayList<>();
         for (RaftPeer voter : voters) {
             FollowerInfo follower = known.get(voter.getId());
-            if (follower != null && follower.getMatchIndex() > flushed) {
-                ahead.add(voter);
+            if (follower != null && condition.test(follower)) {
+                matching.add(voter);
             }
         }
         long others = voters.stream().filter(v -> !v.getId().equals(member.getId())).count();
-        return others * 2 > voters.size() ? ahead : List.of();
+        return others * 2 > voters.size() ? matching : List.of();
     }
 }
