@@ -140,8 +140,6 @@ class MetricsIT {
         assertThat(sum(text, "nextval_calls_total{kind=\"next\",outcome=\"ok\"}")).isEqualTo(DRAWN);
         assertThat(sum(text, "nextval_call_duration_seconds_count{kind=\"next\"}"))
                 .isGreaterThanOrEqualTo(DRAWN);
-        assertThat(sum(text, "nextval_group_leader")).as("leaders of 4 groups").isEqualTo(4);
-        assertThat(sum(text, "nextval_member_up")).as("their followers").isEqualTo(8);
         assertThat(sum(text, "nextval_fsync_duration_seconds_count")).isPositive();
         assertThat(sum(text, "nextval_fsync_duration_seconds_sum")).isPositive();
         assertThat(sum(text, "nextval_sequences")).as("on three nodes").isEqualTo(3);
@@ -149,6 +147,22 @@ class MetricsIT {
                 .contains(
                         "nextval_sequence_used_ratio{schema=\"public\",sequence=\"odd"
                                 + " \\\"name\\\\\"} 0.03");
+    }
+
+    /** The nodes are scraped in turn, so a group whose leader moves meanwhile can count twice. */
+    @Test
+    void reportsEachLeaderAndItsFollowers() {
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(
+                        () -> {
+                            String text = all();
+                            assertThat(sum(text, "nextval_group_leader"))
+                                    .as("leaders of 4 groups")
+                                    .isEqualTo(4);
+                            assertThat(sum(text, "nextval_member_up"))
+                                    .as("their followers")
+                                    .isEqualTo(8);
+                        });
     }
 
     @Test
