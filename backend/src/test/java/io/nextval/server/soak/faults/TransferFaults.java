@@ -11,6 +11,7 @@ import io.nextval.testkit.Spread;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -43,6 +44,7 @@ final class TransferFaults {
     private final Testbed bed;
     private final SlotMoves moves;
     private final Set<String> movedSequences = ConcurrentHashMap.newKeySet();
+    private final UnansweredQueries unanswered = new UnansweredQueries();
     private volatile boolean stopped;
 
     private TransferFaults(Testbed bed) {
@@ -72,6 +74,7 @@ final class TransferFaults {
                 () -> stopped = true,
                 () -> {
                     int count = Patience.result(statements);
+                    unanswered.assertCausedByOutages(bed.quorum().spans());
                     moves.awaitFinished();
                     look(first);
                     long committed = moves.tally().committed() - before;
@@ -88,7 +91,12 @@ final class TransferFaults {
         boolean automatic = random.nextInt(DEFAULT_ONE_IN) == 0 && !moves.isAutomatic();
         moves.setGroups(connection, automatic ? SlotMoves.AUTOMATIC : other);
         Patience.hold(2 * POLL_MILLIS);
-        ManySequencesLoad.assertListedOnce(connection);
+        long asked = System.nanoTime();
+        try {
+            ManySequencesLoad.assertListedOnce(connection);
+        } catch (SQLTransientException e) {
+            unanswered.add(asked, System.nanoTime(), e);
+        }
         Patience.within(
                 random.nextInt(IMPATIENT_ONE_IN) == 0 ? IMPATIENCE : PATIENCE,
                 () -> stopped || moves.isFinal(look(first)));
