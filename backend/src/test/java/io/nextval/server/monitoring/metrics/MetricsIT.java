@@ -46,6 +46,12 @@ class MetricsIT {
     @BeforeAll
     void use(@TempDir Path directory) throws Exception {
         nodes = new ThreeNodes(directory);
+        // A leadership transfer resets the metrics of sequences, and can show two leaders.
+        for (int group = 0; group <= 3; group++) {
+            int preferred = 1 + group % 3;
+            String leads = "nextval_group_leader{group=\"" + group + "\"}";
+            await().atMost(Duration.ofSeconds(60)).until(() -> sum(scrape(preferred), leads) == 1);
+        }
         Sql.execute(nodes.url(1), "CREATE SEQUENCE \"odd \"\"name\\\" MAXVALUE 1000");
         for (int i = 0; i < DRAWN; i++) {
             Sql.execute(nodes.url(1 + i % 3), "SELECT nextval('\"odd \"\"name\\\"')");
@@ -69,10 +75,14 @@ class MetricsIT {
         return client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
     }
 
+    private String scrape(int node) throws IOException, InterruptedException {
+        return new String(ask(node).body().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
     private String all() throws IOException, InterruptedException {
         StringBuilder all = new StringBuilder();
         for (int node = 1; node <= 3; node++) {
-            all.append(new String(ask(node).body().readAllBytes(), StandardCharsets.UTF_8));
+            all.append(scrape(node));
         }
         return all.toString();
     }
@@ -140,6 +150,8 @@ class MetricsIT {
         assertThat(sum(text, "nextval_calls_total{kind=\"next\",outcome=\"ok\"}")).isEqualTo(DRAWN);
         assertThat(sum(text, "nextval_call_duration_seconds_count{kind=\"next\"}"))
                 .isGreaterThanOrEqualTo(DRAWN);
+        assertThat(sum(text, "nextval_group_leader")).as("leaders of 4 groups").isEqualTo(4);
+        assertThat(sum(text, "nextval_member_up")).as("their followers").isEqualTo(8);
         assertThat(sum(text, "nextval_fsync_duration_seconds_count")).isPositive();
         assertThat(sum(text, "nextval_fsync_duration_seconds_sum")).isPositive();
         assertThat(sum(text, "nextval_sequences")).as("on three nodes").isEqualTo(3);
@@ -147,22 +159,6 @@ class MetricsIT {
                 .contains(
                         "nextval_sequence_used_ratio{schema=\"public\",sequence=\"odd"
                                 + " \\\"name\\\\\"} 0.03");
-    }
-
-    /** The nodes are scraped in turn, so a group whose leader moves meanwhile can count twice. */
-    @Test
-    void reportsEachLeaderAndItsFollowers() {
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(
-                        () -> {
-                            String text = all();
-                            assertThat(sum(text, "nextval_group_leader"))
-                                    .as("leaders of 4 groups")
-                                    .isEqualTo(4);
-                            assertThat(sum(text, "nextval_member_up"))
-                                    .as("their followers")
-                                    .isEqualTo(8);
-                        });
     }
 
     @Test
