@@ -364,9 +364,10 @@ public final class GroupState {
     public boolean knows(Feature feature) {
         return switch (feature) {
             case BASE -> true;
-            case DATABASES -> knowsDatabases();
+            // Stamps are newer than these two, so a replica that reads stamps reads them too.
+            case DATABASES -> knowsDatabases() || knows(Feature.STAMPS);
+            case KEYS -> knowsKeys() || knows(Feature.STAMPS);
             case MEMBERS -> knowsMembers();
-            case KEYS -> knowsKeys();
             case CREATIONS -> knowsCreations();
             // These three came with one version, and the budget is set without any statement.
             case REPLICAS -> replicasSetting() == Replicas.EXPLICIT_THREE || knows(Feature.BUDGETS);
