@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.util.List;
 
-/** A group's first idempotency key needs only a quorum, unless an upgrade is in progress. */
+/** A group's first idempotency key or database needs only a quorum, except during an upgrade. */
 @Timeout(180)
 @Tag("thorough")
 class FirstKeyFaultIT {
@@ -39,6 +39,7 @@ class FirstKeyFaultIT {
 
         Sql.execute(url, "SELECT number_for('orders', 'order 1')");
         Sql.execute(url, "SELECT number_for('orders', 'order 1')");
+        Sql.execute(url, "FOR DATABASE 'shop' USE SEQUENCE orders");
 
         assertThat(Sql.next(url, "orders")).isEqualTo(before + 2);
     }

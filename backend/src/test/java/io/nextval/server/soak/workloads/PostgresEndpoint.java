@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Keyed calls through PostgreSQL's protocol, with pgjdbc. */
 final class PostgresEndpoint extends Endpoint {
     /** The SQLSTATE classes of a lost connection, a busy or stopping node, and a timeout. */
-    private static final List<String> TRY_AGAIN = List.of("08", "53", "57", "NV001", "NV007");
+    private static final List<String> TRY_AGAIN = List.of("08", "53", "57", "NV001");
 
     private static final String URL =
             "jdbc:postgresql://127.0.0.1:%d/nextval?user=anna&sslmode=disable&socketTimeout="

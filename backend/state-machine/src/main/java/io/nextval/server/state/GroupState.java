@@ -349,30 +349,21 @@ public final class GroupState {
     }
 
     /**
-     * Whether the log had a task that creates several sequences, so that all members can read it;
-     * for as long at least as a client may ask for its outcome. Any thread.
-     */
-    public boolean knowsCreations() {
-        return catalog.tasks().hadCreations();
-    }
-
-    /**
-     * Whether the log has had a command of this feature, so that every replica reads it. This must
-     * stay true while a client may retry such a command: it would take a refusal for the answer to
-     * its first attempt. Any thread.
+     * Whether the log shows that every replica reads this feature: it has had a command of this
+     * feature or of the newest version. This must stay true while a client may retry such a
+     * command: it would take a refusal for the answer to its first attempt. Any thread.
      */
     public boolean knows(Feature feature) {
+        // Stamps and budgets came with the newest version, and the budget needs no statement.
+        boolean newest = stamped() || memory.budget().isSet();
         return switch (feature) {
             case BASE -> true;
-            // Stamps are newer than these two, so a replica that reads stamps reads them too.
-            case DATABASES -> knowsDatabases() || knows(Feature.STAMPS);
-            case KEYS -> knowsKeys() || knows(Feature.STAMPS);
-            case MEMBERS -> knowsMembers();
-            case CREATIONS -> knowsCreations();
-            // These three came with one version, and the budget is set without any statement.
-            case REPLICAS -> replicasSetting() == Replicas.EXPLICIT_THREE || knows(Feature.BUDGETS);
-            case BUDGETS -> memory.budget().isSet();
-            case STAMPS -> stamped() || knows(Feature.BUDGETS);
+            case DATABASES -> newest || knowsDatabases();
+            case MEMBERS -> newest || knowsMembers();
+            case KEYS -> newest || knowsKeys();
+            case CREATIONS -> newest || catalog.tasks().hadCreations();
+            case REPLICAS -> newest || replicasSetting() == Replicas.EXPLICIT_THREE;
+            case BUDGETS, STAMPS -> newest;
         };
     }
 
