@@ -213,6 +213,56 @@ class DiskFaultIT {
 
     @Test
     @Extended
+    void leadersAreNotRebalancedAmongSlowDisks() throws Exception {
+        TestCluster cluster = start(3);
+        cluster.awaitLeadersWhereTheyBelong();
+        int group = cluster.groupOf("orders");
+        NodeProcess leader = cluster.leaderOf(group);
+        NodeProcess preferred = others(cluster, leader).get(0);
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            machines.values().forEach(machine -> machine.disk(Disk.SLOW));
+            callers.awaitAnswers(6);
+
+            prefer(cluster, preferred);
+            callers.awaitAnswers(25);
+            assertThat(cluster.leaderOf(group)).isEqualTo(leader);
+            callers.assertWaitedAtMost(WAIT_MAX);
+
+            machines.values().forEach(machine -> machine.disk(Disk.HEALTHY));
+            await().atMost(PATIENCE).until(() -> leadAllGroups(cluster, List.of(preferred)));
+        }
+    }
+
+    /** On such disks a vote outlasts the election timeout, so no leader may step down. */
+    @Test
+    @Extended
+    void disksThatAreAllOverdueKeepTheirLeadersAndElectOneAfterTheyRecover() throws Exception {
+        TestCluster cluster = start(3);
+        cluster.awaitLeadersWhereTheyBelong();
+        NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));
+        try (DiskCallers callers = new DiskCallers("orders")) {
+            callers.jdbc(cluster.url());
+            callers.awaitAnswers(20);
+
+            machines.values().forEach(machine -> machine.disk(Disk.VERY_SLOW));
+            callers.awaitAnswers(6);
+            assertThat(cluster.nodes()).allMatch(node -> node.errors().contains(OVERDUE));
+
+            leader.kill();
+            String timedOut = "no answer to REQUEST_VOTE";
+            await().atMost(PATIENCE)
+                    .until(
+                            () ->
+                                    cluster.nodes().stream()
+                                            .anyMatch(n -> n.errors().contains(timedOut)));
+            machines.values().forEach(machine -> machine.disk(Disk.HEALTHY));
+            callers.awaitAnswers(20);
+        }
+    }
+
+    @Test
+    @Extended
     void aLeaderWhoseDiskFailsOrIsFullStopsAndStartsAgainAfterTheRepair() throws Exception {
         TestCluster cluster = start(3);
         int group = cluster.groupOf("orders");

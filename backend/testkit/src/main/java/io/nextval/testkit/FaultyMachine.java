@@ -34,7 +34,9 @@ public final class FaultyMachine {
         /** Each fsync fails with EIO. */
         FAILING(3),
         /** Each write to the data directory fails with ENOSPC. */
-        FULL(4);
+        FULL(4),
+        /** Each fsync takes 2 s, which a node reports as overdue. */
+        VERY_SLOW(5);
 
         private final long code;
 

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 /* The codes of FaultyMachine.Disk. */
-enum { HEALTHY, SLOW, HUNG, FAILING, FULL };
+enum { HEALTHY, SLOW, HUNG, FAILING, FULL, VERY_SLOW };
 
 struct control {
     int64_t disk;
@@ -72,6 +72,8 @@ static int sync_fails(int file) {
     count(&control->disk_hits);
     if (disk == SLOW) {
         usleep(600000);
+    } else if (disk == VERY_SLOW) {
+        sleep(2);
     }
     while (control->disk == HUNG) {
         usleep(10000);

@@ -101,15 +101,15 @@ public final class TransferCandidates {
 
         /**
          * Whether a node reports that it can lead a group; a node of the first release always can.
-         * A node that cannot hear some leader, or has a slow disk, is excluded, unless the same
-         * holds for this node.
+         * A node that cannot hear some leader is excluded, unless the same holds for this node. A
+         * node with a slow disk always is: among slow disks the election may time out repeatedly.
          */
         boolean canLead(String node, GroupReplica replica) {
             List<String> words = answerOf(node);
             return words.equals(List.of(""))
                     || (words.contains(Integer.toString(replica.group()))
                             && !(words.contains(PARTIAL) && hearsAllLeaders())
-                            && (!words.contains(SLOW) || diskSlow.getAsBoolean()));
+                            && !words.contains(SLOW));
         }
 
         /** Whether a node reports that it can lead a group, and that its disk is not slow. */
