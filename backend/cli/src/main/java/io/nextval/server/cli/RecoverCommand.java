@@ -11,9 +11,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** {@code nextval recover}: rebuilds a single-node cluster from the surviving data directories. */
@@ -88,6 +91,7 @@ final class RecoverCommand implements Callable<Integer> {
                     StartupException.EXIT_USAGE,
                     "--retire and --with are separate steps; see docs/recovery.md");
         }
+        requireDistinctDirectories();
         List<StoppedNode> retired = new ArrayList<>();
         try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
@@ -102,6 +106,19 @@ final class RecoverCommand implements Callable<Integer> {
             return recover(node, new Recovery(node, retired, margin));
         } finally {
             retired.forEach(StoppedNode::close);
+        }
+    }
+
+    private void requireDistinctDirectories() throws IOException {
+        List<Path> directories = new ArrayList<>(with);
+        directories.add(data);
+        Set<Path> seen = new HashSet<>();
+        for (Path directory : directories) {
+            if (Files.exists(directory) && !seen.add(directory.toRealPath())) {
+                throw new StartupException(
+                        StartupException.EXIT_DATA,
+                        directory + " is given twice; give one directory for each node");
+            }
         }
     }
 
@@ -185,7 +202,7 @@ final class RecoverCommand implements Callable<Integer> {
                 .println(
                         "Next: "
                                 + start(node)
-                                + "\n"
+                                + " # with your other options, but without --peers\n"
                                 + DumpMarks.LOST_KEYS.formatted("the last entry in this log")
                                 + "\nThen restart the applications, and let other nodes join.");
     }

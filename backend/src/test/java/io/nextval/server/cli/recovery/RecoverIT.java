@@ -20,14 +20,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code nextval recover} on copies of one directory, that of a node of three which are gone. */
@@ -304,6 +308,41 @@ final class RecoverIT {
             assertRefused(single, "is in use by another node");
         }
         assertRefused(single, "is a single-node cluster");
+    }
+
+    @Test
+    void refusesADirectoryThatIsGivenTwice() throws Exception {
+        Path data = left();
+        RecoverRun run = RecoverRun.of(data, "--with", data + "/.", "--yes");
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(run.err()).contains("is given twice");
+    }
+
+    /** The operator chooses the margin by this time. A restart or a copy touches the files. */
+    @Test
+    void takesTheTimeOfTheLastEntryFromTheLogAndNotFromItsFiles() throws Exception {
+        Instant before;
+        try (ThreeNodes nodes = new ThreeNodes(own)) {
+            before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            run(nodes.node(2), List.of("CREATE SEQUENCE s", "SELECT advance('s', 100)"));
+        }
+        Instant after = Instant.now();
+        Path data = own.resolve("n2");
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(file, FileTime.from(after.plus(Duration.ofDays(3))));
+            }
+        }
+
+        String plan = RecoverRun.of(data).out();
+
+        List<Instant> times =
+                Pattern.compile("last entry written  ([0-9T:-]+Z)")
+                        .matcher(plan)
+                        .results()
+                        .map(match -> Instant.parse(match.group(1)))
+                        .toList();
+        assertThat(times).as(plan).noneMatch(after::isBefore).anyMatch(t -> !t.isBefore(before));
     }
 
     @Test

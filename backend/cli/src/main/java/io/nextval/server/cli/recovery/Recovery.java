@@ -5,13 +5,13 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.StoredGroup;
+import io.nextval.server.consensus.raft.StoredGroup.Written;
 import io.nextval.server.state.GroupState;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,10 +29,10 @@ public final class Recovery {
     private final Map<Integer, String> sources = new TreeMap<>();
     private final TransferHistory history = new TransferHistory();
     private final List<GroupState> older = new ArrayList<>();
-    private final Map<Integer, FileTime> onlySnapshots = new TreeMap<>();
+    private final List<Integer> onlySnapshots = new ArrayList<>();
     private final RecoveredGroups groups;
     private final List<String> others;
-    private FileTime lastWritten = FileTime.fromMillis(0);
+    private final Map<Integer, Written> lastWritten = new TreeMap<>();
 
     /**
      * Reads all groups, and moves their sequences on.
@@ -88,7 +88,7 @@ public final class Recovery {
     }
 
     /** One node's copy of a group. */
-    private record Copy(String node, Replay replay, FileTime written, boolean hasLog) {}
+    private record Copy(String node, Replay replay, Written written, boolean hasLog) {}
 
     /** Null if no survivor has the group. */
     private @Nullable Replay newest(int group) {
@@ -116,9 +116,9 @@ public final class Recovery {
         }
         older.addAll(byVersion.values());
         sources.put(group, newest.node());
-        lastWritten = newest.written().compareTo(lastWritten) > 0 ? newest.written() : lastWritten;
+        lastWritten.put(group, newest.written());
         if (!newest.hasLog()) {
-            onlySnapshots.put(group, newest.written());
+            onlySnapshots.add(group);
         }
         return newest.replay();
     }
@@ -130,7 +130,7 @@ public final class Recovery {
             if (group > from.groups() || (group == from.groups() && !stored.whole())) {
                 return null;
             }
-            FileTime written = stored.lastWritten();
+            Written written = stored.lastWritten();
             return new Copy(
                     from.id(), Replay.of(stored::read, group, history), written, stored.hasLog());
         } catch (IOException | RuntimeException e) {
@@ -165,13 +165,13 @@ public final class Recovery {
         return groups;
     }
 
-    /** Groups of which nothing is known behind a snapshot, and when that was written. */
-    Map<Integer, FileTime> onlySnapshots() {
+    /** Groups of which nothing is known behind a snapshot. */
+    List<Integer> onlySnapshots() {
         return onlySnapshots;
     }
 
-    /** When the newest entry was written, as the files say. */
-    FileTime lastWritten() {
+    /** When the last entry was written, by group. */
+    Map<Integer, Written> lastWritten() {
         return lastWritten;
     }
 

@@ -1,9 +1,9 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.consensus.raft.StoredGroup.Written;
 import io.nextval.server.state.view.SequenceInfo;
 
 import java.io.PrintWriter;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,13 +23,16 @@ public final class RecoveryReport {
     /** How old the directory is, some sequences with their numbers, and all that are special. */
     public void print(PrintWriter out) {
         Instant now = Instant.now();
-        out.println("  last entry written  " + written(recovery.lastWritten(), now));
+        recovery.lastWritten()
+                .forEach(
+                        (group, time) ->
+                                out.printf(
+                                        "  last entry written  %s (%s)%n",
+                                        written(time, now), name(group)));
         recovery.sources()
                 .forEach(
                         (group, node) ->
-                                out.printf(
-                                        "  %-19s from the log of node %s%n",
-                                        group == 0 ? "catalog" : "group " + group, node));
+                                out.printf("  %-19s from the log of node %s%n", name(group), node));
         RecoveredGroups groups = recovery.groups();
         List<RecoveryMargin> moves = groups.moves();
         out.println("  sequences           " + (moves.size() + groups.counterMoves().size()));
@@ -49,15 +52,12 @@ public final class RecoveryReport {
             out.println("  and " + (moves.size() - EXAMPLES) + " others");
         }
         out.println();
-        recovery.onlySnapshots()
-                .forEach(
-                        (group, written) ->
-                                out.println(
-                                        "  group "
-                                                + group
-                                                + " has a snapshot but no log: everything after "
-                                                + written(written, now)
-                                                + ", is lost"));
+        for (int group : recovery.onlySnapshots()) {
+            out.println(
+                    "  group "
+                            + group
+                            + " has a snapshot but no log: everything after the snapshot is lost");
+        }
         for (RecoveryMargin move : moves) {
             if (!move.remark().isEmpty()) {
                 out.println("  " + move.name() + " " + move.remark());
@@ -79,8 +79,15 @@ public final class RecoveryReport {
         groups.warnings().forEach(warning -> out.println("  warning: " + warning));
     }
 
-    private static String written(FileTime time, Instant now) {
-        Instant at = time.toInstant().truncatedTo(ChronoUnit.SECONDS);
+    private static String name(int group) {
+        return group == 0 ? "catalog" : "group " + group;
+    }
+
+    private static String written(Written written, Instant now) {
+        Instant at = written.time().truncatedTo(ChronoUnit.SECONDS);
+        if (!written.logged()) {
+            return "unknown, possibly long before " + at;
+        }
         Duration ago = Duration.between(at, now);
         String age =
                 ago.toDays() > 0

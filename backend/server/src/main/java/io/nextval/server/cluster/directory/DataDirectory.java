@@ -55,7 +55,7 @@ public final class DataDirectory implements AutoCloseable {
                 throw data(
                         "the data directory "
                                 + directory
-                                + " is in use by another node; give each node a directory of its own",
+                                + " is in use by another node; stop that node, or give each node a directory of its own",
                         null);
             }
             return new DataDirectory(directory, lock);

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -92,9 +93,23 @@ public final class StoredGroup {
         return !new GroupDirectory(directory).log().files().isEmpty();
     }
 
-    /** When the log was written last, or the snapshot if there is no log, by the files. */
-    public FileTime lastWritten() throws IOException {
+    /**
+     * The time of a group's last entry.
+     *
+     * @param logged whether a leader recorded it in the log. Otherwise it is a file's modification
+     *     time and only an upper bound, because a start, a stop and a copy all change that.
+     */
+    public record Written(Instant time, boolean logged) {}
+
+    /** When the last entry was written. Entries of released versions have no timestamp. */
+    public Written lastWritten() throws IOException {
         GroupDirectory stored = new GroupDirectory(directory);
+        LogEntryProto stamped =
+                stored.log()
+                        .findLast(e -> e.hasStateMachineLogEntry() && batch(e).wallMillis() != 0);
+        if (stamped != null) {
+            return new Written(Instant.ofEpochMilli(batch(stamped).wallMillis()), true);
+        }
         List<Path> files = new ArrayList<>(stored.log().files());
         SingleFileSnapshotInfo snapshot = files.isEmpty() ? stored.snapshot() : null;
         if (snapshot != null) {
@@ -105,7 +120,7 @@ public final class StoredGroup {
             FileTime written = Files.getLastModifiedTime(file);
             last = written.compareTo(last) > 0 ? written : last;
         }
-        return last;
+        return new Written(last.toInstant(), false);
     }
 
     /**

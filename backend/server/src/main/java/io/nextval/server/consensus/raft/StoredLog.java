@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -172,24 +173,55 @@ final class StoredLog {
     /** Reads the entries after the snapshot with Ratis' own reader, and changes no segment. */
     void read(Consumer<LogEntryProto> entries) throws IOException {
         for (Segment segment : kept) {
-            if (segment.last() <= snapshotIndex) {
-                continue;
-            }
-            if (segment.scan == null || !segment.scan.torn()) {
-                read(segment, segment.file, entries);
-                continue;
-            }
-            Path copy = Files.createTempFile("nextval-log-", ".tmp"); // for its owner only
-            try {
-                byte[] log = Files.readAllBytes(segment.file);
-                read(segment, Files.write(copy, Arrays.copyOf(log, segment.scan.bytes())), entries);
-            } finally {
-                Files.delete(copy);
+            if (segment.last() > snapshotIndex) {
+                read(
+                        segment,
+                        entry -> {
+                            if (entry.getIndex() > snapshotIndex) {
+                                entries.accept(entry);
+                            }
+                        });
             }
         }
     }
 
-    private void read(Segment segment, Path contents, Consumer<LogEntryProto> entries)
+    /** The last matching entry, also if the snapshot covers it; null if the log has none. */
+    @Nullable LogEntryProto findLast(Predicate<LogEntryProto> condition) throws IOException {
+        for (int i = kept.size() - 1; i >= 0; i--) {
+            Segment segment = kept.get(i);
+            List<LogEntryProto> entries = new ArrayList<>();
+            try {
+                read(segment, entries::add);
+            } catch (IOException | RuntimeException e) {
+                if (segment.last() > snapshotIndex) {
+                    throw e;
+                }
+                LOG.debug("{} is damaged, but the snapshot covers it", segment.file, e);
+            }
+            for (int j = entries.size() - 1; j >= 0; j--) {
+                if (condition.test(entries.get(j))) {
+                    return entries.get(j);
+                }
+            }
+        }
+        return null;
+    }
+
+    private static void read(Segment segment, Consumer<LogEntryProto> entries) throws IOException {
+        if (segment.scan == null || !segment.scan.torn()) {
+            read(segment, segment.file, entries);
+            return;
+        }
+        Path copy = Files.createTempFile("nextval-log-", ".tmp"); // for its owner only
+        try {
+            byte[] log = Files.readAllBytes(segment.file);
+            read(segment, Files.write(copy, Arrays.copyOf(log, segment.scan.bytes())), entries);
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    private static void read(Segment segment, Path contents, Consumer<LogEntryProto> entries)
             throws IOException {
         int count =
                 LogSegment.readSegmentFile(
@@ -198,11 +230,7 @@ final class StoredLog {
                         ENTRY_MAX,
                         CorruptionPolicy.EXCEPTION,
                         null,
-                        entry -> {
-                            if (entry.getIndex() > snapshotIndex) {
-                                entries.accept(entry);
-                            }
-                        });
+                        entries);
         if (segment.first + count - 1 != segment.last()) {
             throw new IOException(
                     segment.file + " lacks the entries from index " + (segment.first + count));
