@@ -152,6 +152,34 @@ class DiskFaultIT {
         }
     }
 
+    /** A leader accepts no writes during a transfer, which only its timeout ends here. */
+    @Test
+    void aTransferTimesOutAlthoughTheClockOfTheLeaderGoesBack() throws Exception {
+        TestCluster cluster = start(3);
+        NodeProcess leader = cluster.nodes().get(0);
+        NodeProcess target = cluster.nodes().get(2);
+        prefer(cluster, leader);
+        await().during(Duration.ofSeconds(1))
+                .atMost(PATIENCE)
+                .until(() -> leadAllGroups(cluster, List.of(leader)));
+
+        machine(target).hangAtFsyncOf("*/raft-meta.tmp");
+        prefer(cluster, target);
+        // Pause the target before its next heartbeat reply tells the leader of the new term.
+        await().pollInterval(Duration.ofMillis(1))
+                .atMost(PATIENCE)
+                .until(() -> machine(target).diskHits() > 0);
+        target.pause();
+        machine(leader).clockOffset(Duration.ofHours(-1));
+
+        long begin = System.nanoTime();
+        String url = cluster.url(others(cluster, target));
+        Sql.execute(url, "CREATE SCHEMA late");
+        assertThat(Sql.next(url, "orders")).isEqualTo(1);
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(10));
+        target.kill();
+    }
+
     /** Retries until the node has registered its zone, which is named after it. */
     private static void prefer(TestCluster cluster, NodeProcess leader) {
         String sql = "ALTER CLUSTER SET LEADER ZONE '" + leader.id() + "'";
