@@ -7,6 +7,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -57,6 +58,18 @@ public final class RatisInternals {
     /** Makes a leader treat a follower as a member, and no longer as a node that is being added. */
     public static void markCaughtUp(FollowerInfo follower) throws IOException {
         call(follower, "catchUp");
+    }
+
+    /** Whether the apply thread has not finished loading the snapshot that was installed last. */
+    public static boolean isLoadingSnapshot(RaftServer.Division member) throws IOException {
+        Object updater = Objects.requireNonNull(call(state(member), "getStateMachineUpdater"));
+        try {
+            Field state = updater.getClass().getDeclaredField("state");
+            state.setAccessible(true);
+            return ((Enum<?>) state.get(updater)).name().equals("RELOAD");
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of Ratis has no state of its apply thread", e);
+        }
     }
 
     private static Object state(RaftServer.Division member) throws IOException {

@@ -6,6 +6,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
+import io.nextval.server.consensus.election.RatisInternals;
 import io.nextval.server.consensus.election.RoleChangeVotes;
 import io.nextval.server.consensus.election.SplitVoteGuard;
 import io.nextval.server.consensus.transport.PeerCall;
@@ -276,6 +277,12 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             RaftServer.Division member = server.getDivision(group);
             if (KnownSnapshots.knows(member, request)) {
                 return KnownSnapshots.answer(member, request);
+            }
+            // When Ratis finishes loading a snapshot, it clears the flag that asks for a reload.
+            // It would never load one that was installed meanwhile, and apply nothing more.
+            if (RatisInternals.isLoadingSnapshot(member)) {
+                throw new ServerNotReadyException(
+                        "group " + group + " is still loading the previous snapshot");
             }
             InstallSnapshotReplyProto reply = ReceivedConfiguration.install(member, request);
             if (reply.getResult() == InstallSnapshotResult.SUCCESS

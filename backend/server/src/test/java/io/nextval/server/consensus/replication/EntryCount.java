@@ -12,6 +12,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 import java.io.File;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 public final class EntryCount extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final CompletableFuture<Void> disk;
+    private volatile Runnable afterReload = () -> {};
 
     EntryCount() {
         this(CompletableFuture.completedFuture(null));
@@ -43,7 +45,26 @@ public final class EntryCount extends BaseStateMachine {
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage)
             throws IOException {
         super.initialize(server, groupId, raftStorage);
-        storage.init(raftStorage);
+        getLifeCycle().startAndTransition(() -> storage.init(raftStorage));
+    }
+
+    /** Runs on the apply thread, after an installed snapshot has been loaded. */
+    void afterReload(Runnable action) {
+        afterReload = action;
+    }
+
+    @Override
+    public void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() {
+        getLifeCycle()
+                .startAndTransition(
+                        () -> setLastAppliedTermIndex(storage.loadLatestSnapshot().getTermIndex()));
+        afterReload.run();
     }
 
     @Override

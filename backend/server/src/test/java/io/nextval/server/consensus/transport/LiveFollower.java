@@ -13,6 +13,7 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
@@ -40,6 +41,8 @@ import org.apache.ratis.util.TimeDuration;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -173,10 +176,28 @@ public final class LiveFollower implements Closeable {
 
     /** Begins to send a snapshot up to entry 4 of term 1. */
     public CompletableFuture<InstallSnapshotResult> sendFirstChunk() {
-        SnapshotChunkProto.Builder chunk =
-                SnapshotChunkProto.newBuilder()
-                        .setRequestId(UUID.randomUUID().toString())
-                        .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(4));
+        return send(firstChunk(4));
+    }
+
+    /** Sends a whole snapshot, an empty file, up to this entry of term 1. */
+    public CompletableFuture<InstallSnapshotResult> sendSnapshot(long index)
+            throws NoSuchAlgorithmException {
+        FileChunkProto.Builder file =
+                FileChunkProto.newBuilder()
+                        .setFilename("sm/snapshot.1_" + index)
+                        .setFileDigest(
+                                ByteString.copyFrom(MessageDigest.getInstance("MD5").digest()))
+                        .setDone(true);
+        return send(firstChunk(index).addFileChunks(file).setDone(true));
+    }
+
+    private static SnapshotChunkProto.Builder firstChunk(long index) {
+        return SnapshotChunkProto.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(index));
+    }
+
+    private CompletableFuture<InstallSnapshotResult> send(SnapshotChunkProto.Builder chunk) {
         InstallSnapshotRequestProto request =
                 InstallSnapshotRequestProto.newBuilder()
                         .setServerRequest(entries(1, 0, 0).getServerRequest())
