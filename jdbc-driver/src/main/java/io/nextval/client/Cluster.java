@@ -17,7 +17,6 @@ import io.nextval.wire.GroupInfo;
 import io.nextval.wire.NodeInfo;
 import io.nextval.wire.Program;
 import io.nextval.wire.Redirect;
-import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Retry;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Topology;
@@ -183,11 +182,6 @@ final class Cluster {
         }
     }
 
-    /** Whether a call to this group, or with null to any node, has nowhere to go. */
-    boolean isLost(@Nullable GroupRoute group) {
-        return group == null ? anyOpenLink() == null : group.leader() == null;
-    }
-
     boolean isConnectedAt(Endpoint endpoint) {
         for (Node node : nodes.values()) {
             if (node.isConnectedAt(endpoint)) {
@@ -257,11 +251,8 @@ final class Cluster {
         return best;
     }
 
-    /** Takes the hint of a redirect from {@code from}. */
+    /** Takes the hint of a NOT_LEADER redirect from {@code from}. */
     void redirected(GroupRoute group, Node from, Redirect redirect, Deadline deadline) {
-        if (redirect.reason() == RedirectReason.NOT_READY) {
-            return;
-        }
         String leaderId = redirect.leaderNodeId();
         if (!leaderId.isEmpty() && !nodes.containsKey(leaderId)) {
             discovery.refresh(null, deadline);

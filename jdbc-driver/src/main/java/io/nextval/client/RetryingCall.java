@@ -49,6 +49,12 @@ final class RetryingCall {
      */
     private static final int ATTEMPTS_BEFORE_REFRESH = 3;
 
+    /**
+     * The number of attempts, about 0.2 s of backoff, after which NOT_READY makes the call ask the
+     * other nodes for the leader. A former leader that is restarting may give that reply forever.
+     */
+    private static final int NOT_READY_ATTEMPTS = 9;
+
     private static final int DOUBLINGS_MAX = 10;
 
     private final Cluster cluster;
@@ -248,7 +254,7 @@ final class RetryingCall {
     }
 
     private @Nullable Exchange send(Deadline deadline, boolean pipelined) throws ClientException {
-        if (attempts > 1 && cluster.isLost(group) && !hasConnectedMember()) {
+        if (attempts > 1 && (group == null || group.leader() == null) && !hasConnectedMember()) {
             cluster.discovery().refresh(null, deadline);
         }
         Node to = cluster.pick(group, attempts++, unreachable);
@@ -282,8 +288,8 @@ final class RetryingCall {
      */
     private boolean hasConnectedMember() {
         return attempts <= ATTEMPTS_BEFORE_REFRESH
-                && group != null
-                && cluster.isConnected(group.members(), unreachable);
+                && cluster.isConnected(
+                        group == null ? cluster.order() : group.members(), unreachable);
     }
 
     private void lost(Exchange sent, @Nullable IOException cause) {
@@ -338,7 +344,11 @@ final class RetryingCall {
                 group = cluster.group(redirect.group());
             }
             if (group != null && at != null) {
-                cluster.redirected(group, at, redirect, deadline);
+                if (redirect.reason() == RedirectReason.NOT_LEADER) {
+                    cluster.redirected(group, at, redirect, deadline);
+                } else if (attempts >= NOT_READY_ATTEMPTS) {
+                    cluster.discovery().refresh(at, deadline);
+                }
                 Node leader = group.leader();
                 return leader != null && leader != at && hops++ < HOPS_MAX;
             }

@@ -8,6 +8,6 @@ public enum RedirectReason {
     MOVED,
     /** The client session has expired: register a new one and retry with a new request id. */
     EXPIRED,
-    /** This node leads but cannot serve yet: try again shortly. */
+    /** This node cannot serve the request yet: try again shortly. */
     NOT_READY
 }

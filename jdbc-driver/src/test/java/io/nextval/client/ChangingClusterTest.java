@@ -8,8 +8,11 @@ import io.nextval.client.settings.ClientSettings;
 import io.nextval.client.settings.Endpoint;
 import io.nextval.client.settings.Password;
 import io.nextval.client.tls.TlsSettings;
+import io.nextval.wire.Compile;
 import io.nextval.wire.GetTopology;
 import io.nextval.wire.Next;
+import io.nextval.wire.Redirect;
+import io.nextval.wire.RedirectReason;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,6 +38,8 @@ class ChangingClusterTest {
 
     /** For the calls, in nanoseconds. */
     private static final long MINUTES_10 = TimeUnit.MINUTES.toNanos(10);
+
+    private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
 
     private final ScriptedCluster cluster = new ScriptedCluster(3);
     private final ScriptedNames names = new ScriptedNames();
@@ -142,9 +147,9 @@ class ChangingClusterTest {
             connect(balancer.endpoint());
             SequenceHandle orders = orders();
             cluster.leader(2);
-            assertThat(orders.next(TimeUnit.SECONDS.toNanos(20))).isEqualTo(2);
+            assertThat(orders.next(SECONDS_20)).isEqualTo(2);
             cluster.leader(1);
-            assertThat(orders.next(TimeUnit.SECONDS.toNanos(20))).isEqualTo(3);
+            assertThat(orders.next(SECONDS_20)).isEqualTo(3);
         } finally {
             names.release();
         }
@@ -158,6 +163,45 @@ class ChangingClusterTest {
         cluster.members(1, 2);
         cluster.leader(2);
         assertThat(next()).isEqualTo(2);
+    }
+
+    @Test
+    void aRequestForAnyNodeFindsTheSuccessorOfTheOnlyKnownNode() throws Exception {
+        cluster.members(0);
+        cluster.node(1).close();
+        connect(at("127.0.0.1", 0), at("127.0.0.1", 1));
+        cluster.node(1).start();
+        cluster.members(1);
+        cluster.leader(1);
+        cluster.node(0).close();
+
+        client.compile("public", "select nextval('other')", List.of(), Deadline.after(SECONDS_20));
+
+        assertThat(cluster.node(1).requests(Compile.class)).hasSize(1);
+    }
+
+    /** A node that replays its log reports the members of an earlier time. */
+    @Test
+    void recoversFromAFirstTopologyThatListsOnlyRemovedNodes() throws Exception {
+        cluster.node(1).close();
+        cluster.node(2).close();
+        cluster.members(1);
+        client.connect(System.nanoTime() + SECONDS_20);
+        cluster.members(0);
+
+        client.compile("public", "select nextval('orders')", List.of(), Deadline.after(SECONDS_20));
+
+        assertThat(next()).isEqualTo(1);
+    }
+
+    @Test
+    void leavesAFormerLeaderThatNeverBecomesReady() throws Exception {
+        connect(at("127.0.0.1", 0));
+        Redirect notReady = new Redirect(RedirectReason.NOT_READY, 0, "");
+        cluster.node(0).script(request -> new ScriptedNode.Say(notReady));
+        cluster.leader(2);
+
+        assertThat(orders().next(SECONDS_20)).isEqualTo(2);
     }
 
     @Test
