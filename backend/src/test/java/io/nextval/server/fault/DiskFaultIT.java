@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
 import io.nextval.testkit.Extended;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.FaultyMachine.Disk;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,6 +37,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -99,6 +102,43 @@ class DiskFaultIT {
         }
         await().atMost(PATIENCE).until(() -> Health.of(sick).status() == 200);
         assertThat(sick.errors()).containsOnlyOnce(OVERDUE).contains("the disk responds again");
+    }
+
+    /** The clients are idle during the election, so they still take that node for the leader. */
+    @Test
+    void aFormerLeaderWhoseDiskHangsDuringItsRestartHoldsUpNoClient() throws Exception {
+        TestCluster cluster = start(3);
+        NodeProcess sick = cluster.nodes().get(0);
+        prefer(cluster, sick);
+        await().atMost(PATIENCE).until(() -> leadAllGroups(cluster, List.of(sick)));
+        Driver current = DriverManager.getDriver(cluster.url());
+        Driver released = Distribution.released().map(Distribution::driver).orElse(current);
+        try (Connection one = current.connect(cluster.url(), new Properties());
+                Connection other = released.connect(cluster.url(), new Properties())) {
+            assertThat(List.of(next(one), next(other))).containsExactly(1L, 2L);
+
+            sick.kill();
+            cluster.awaitLeaders();
+            machine(sick).hangAtFsyncOf("*/raft/*");
+            sick.start();
+            await().atMost(PATIENCE).until(() -> machine(sick).diskHits() > 0);
+            // A pool validates a connection before it lends it, which discards the dead socket.
+            for (Connection connection : List.of(one, other)) {
+                assertThat(connection.isValid(5)).isTrue();
+            }
+
+            assertThat(List.of(next(one), next(other))).containsExactly(3L, 4L);
+            assertThat(Health.of(sick).text()).contains("has not joined its groups yet");
+        }
+    }
+
+    private static long next(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setQueryTimeout((int) WAIT_MAX.toSeconds());
+            try (ResultSet row = statement.executeQuery("SELECT nextval('orders')")) {
+                return Sql.range(row, 1).first();
+            }
+        }
     }
 
     /** The log is on disk by then, and a leader that is not ready accepts no further entry. */
@@ -265,7 +305,7 @@ class DiskFaultIT {
     /** On such disks a vote outlasts the election timeout, so no leader may step down. */
     @Test
     @Extended
-    void disksThatAreAllOverdueKeepTheirLeadersAndElectOneAfterTheyRecover() throws Exception {
+    void disksThatAreAllOverdueKeepServingAndElectALeaderAfterTheyRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
         NodeProcess leader = cluster.leaderOf(cluster.groupOf("orders"));

@@ -2,13 +2,17 @@ package io.nextval.server.node;
 
 import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.endpoint.binary.RequestHandler;
+import io.nextval.wire.Compile;
+import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
+import io.nextval.wire.GetTopology;
+import io.nextval.wire.Prepare;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 
 import org.jspecify.annotations.Nullable;
 
-/** Sends clients on until the node has joined its groups, and again once it closes. */
+/** Redirects clients until the node has joined its groups, and again once it closes. */
 final class GatedHandler implements RequestHandler {
     private volatile @Nullable RequestHandler open;
 
@@ -24,9 +28,22 @@ final class GatedHandler implements RequestHandler {
     public void handle(Frame request, int requestId, Replies replies) {
         RequestHandler handler = open;
         if (handler == null) {
-            replies.reply(requestId, new Redirect(RedirectReason.NOT_READY, 0, ""));
+            replies.reply(requestId, new Redirect(reason(request), 0, ""));
         } else {
             handler.handle(request, requestId, replies);
         }
+    }
+
+    /**
+     * A client that takes this node for the leader waits here after NOT_READY, and a start can take
+     * any time. A request for any node moves on after either reply.
+     */
+    private static RedirectReason reason(Frame request) {
+        boolean forAnyNode =
+                request instanceof GetTopology
+                        || request instanceof Compile
+                        || request instanceof Prepare
+                        || (request instanceof Execute query && query.ticket() == null);
+        return forAnyNode ? RedirectReason.NOT_READY : RedirectReason.NOT_LEADER;
     }
 }
