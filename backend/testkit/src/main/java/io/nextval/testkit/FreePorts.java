@@ -1,6 +1,7 @@
 package io.nextval.testkit;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -13,16 +14,20 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Free loopback ports below the range that the system gives to outgoing connections, so that no
  * connection can take the port of a killed node before it is restarted.
+ *
+ * <p>Several JVMs run tests at once, and a port is unbound until its node has started and while
+ * that node is down. So a JVM reserves each TCP port by holding the UDP port of the same number
+ * until it exits.
  */
 public final class FreePorts {
     private static final int FIRST = 10_000;
     private static final int LAST = 31_999;
 
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final Set<DatagramSocket> RESERVATIONS = ConcurrentHashMap.newKeySet();
 
     private FreePorts() {}
 
-    /** One port that nobody listens on and that was not given before in this JVM. */
+    /** One port that nobody listens on and that no running JVM has been given. */
     public static int next() {
         return next(1).get(0);
     }
@@ -32,13 +37,21 @@ public final class FreePorts {
         List<Integer> ports = new ArrayList<>();
         for (int tries = 0; ports.size() < count; tries++) {
             int port = ThreadLocalRandom.current().nextInt(FIRST, LAST + 1);
-            if (canBind(port) && GIVEN.add(port)) {
+            if (reserve(port) && canBind(port)) {
                 ports.add(port);
             } else if (tries > 1000) {
                 throw new IllegalStateException("no free port in " + FIRST + "…" + LAST);
             }
         }
         return ports;
+    }
+
+    private static boolean reserve(int port) {
+        try {
+            return RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private static boolean canBind(int port) {

@@ -12,6 +12,8 @@ import io.nextval.wire.SlotRun;
 import io.nextval.wire.Topology;
 import io.nextval.wire.WireLimits;
 
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.TerminalFailureException;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -133,7 +135,7 @@ public final class TestCluster implements AutoCloseable {
     /** Starts all nodes and waits until every group is led. */
     void start() {
         nodes.forEach(NodeProcess::start);
-        nodes.forEach(this::awaitAnswering);
+        nodes.forEach(node -> awaitAnswering(node, nodes)); // a bootstrap needs every node
         awaitLeaders();
     }
 
@@ -182,11 +184,25 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until a node accepts clients. */
     public void awaitAnswering(NodeProcess node) {
-        await("answer of " + node.id())
-                .atMost(START_LIMIT)
-                .pollInterval(POLL)
-                .failFast(node.id() + " has ended", () -> !node.alive())
-                .until(() -> topology(node).isPresent());
+        awaitAnswering(node, List.of(node));
+    }
+
+    /** A failure quotes the logs, because a build's summary shows only the message. */
+    private static void awaitAnswering(NodeProcess node, List<NodeProcess> needed) {
+        try {
+            await("answer of " + node.id())
+                    .atMost(START_LIMIT)
+                    .pollInterval(POLL)
+                    .failFast(() -> !needed.stream().allMatch(NodeProcess::alive))
+                    .until(() -> topology(node).isPresent());
+        } catch (ConditionTimeoutException | TerminalFailureException e) {
+            throw new AssertionError(
+                    needed.stream()
+                            .map(n -> n.id() + (n.alive() ? " runs\n" : " has ended\n") + n.tail(5))
+                            .collect(
+                                    Collectors.joining("\n", node.id() + " does not answer; ", "")),
+                    e);
+        }
     }
 
     /** Waits until every node is known to the catalog and every group is led by a running node. */
