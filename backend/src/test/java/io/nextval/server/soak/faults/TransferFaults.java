@@ -41,6 +41,11 @@ final class TransferFaults {
         void run(Connection connection, Random random) throws SQLException;
     }
 
+    @FunctionalInterface
+    private interface CatalogQuery {
+        void run(Connection connection) throws SQLException;
+    }
+
     private final Testbed bed;
     private final SlotMoves moves;
     private final Set<String> movedSequences = ConcurrentHashMap.newKeySet();
@@ -91,16 +96,21 @@ final class TransferFaults {
         boolean automatic = random.nextInt(DEFAULT_ONE_IN) == 0 && !moves.isAutomatic();
         moves.setGroups(connection, automatic ? SlotMoves.AUTOMATIC : other);
         Patience.hold(2 * POLL_MILLIS);
-        long asked = System.nanoTime();
-        try {
-            ManySequencesLoad.assertListedOnce(connection);
-        } catch (SQLTransientException e) {
-            unanswered.add(asked, System.nanoTime(), e);
-        }
+        ask(connection, ManySequencesLoad::assertListedOnce);
         Patience.within(
                 random.nextInt(IMPATIENT_ONE_IN) == 0 ? IMPATIENCE : PATIENCE,
                 () -> stopped || moves.isFinal(look(first)));
-        moves.refresh(connection);
+        ask(connection, moves::refresh);
+    }
+
+    /** A timeout is judged at the end, when the outages are known. */
+    private void ask(Connection connection, CatalogQuery query) throws SQLException {
+        long asked = System.nanoTime();
+        try {
+            query.run(connection);
+        } catch (SQLTransientException e) {
+            unanswered.add(asked, System.nanoTime(), e);
+        }
     }
 
     /**
