@@ -328,6 +328,11 @@ public final class GroupState {
         return remembersDrops() || !catalog.nodes().plain();
     }
 
+    /** Whether the log had a task that creates several sequences. Any thread. */
+    public boolean knowsCreations() {
+        return catalog.tasks().hadCreations();
+    }
+
     /** The keys in one of {@link DumpedKeys#PARTS} parts of the table. The applying thread only. */
     public List<DumpedKeys> dumpedKeys(int part) {
         return sequences.keyOwners().dumped(part, logTimeMillis);
@@ -361,7 +366,7 @@ public final class GroupState {
             case DATABASES -> newest || knowsDatabases();
             case MEMBERS -> newest || knowsMembers();
             case KEYS -> newest || knowsKeys();
-            case CREATIONS -> newest || catalog.tasks().hadCreations();
+            case CREATIONS -> newest || knowsCreations();
             case REPLICAS -> newest || replicasSetting() == Replicas.EXPLICIT_THREE;
             case BUDGETS, STAMPS -> newest;
         };
