@@ -116,6 +116,7 @@ public final class RaftNode implements AutoCloseable {
             Consumer<StartupException> fatal) {
         this.tls = tls;
         this.fatal = fatal;
+        MonotonicTimeouts.install();
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);
         this.addresses = new ConcurrentHashMap<>(peers);

@@ -23,7 +23,6 @@ final class RaftSettings {
 
     /** Properties of the server with this directory; single: nobody else stands for election. */
     static RaftProperties server(Path storage, boolean single) {
-        MonotonicTimeouts.install();
         RaftProperties p = storedIn(storage);
         RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
         elections(p, single);
