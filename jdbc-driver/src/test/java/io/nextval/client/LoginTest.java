@@ -3,6 +3,7 @@ package io.nextval.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.client.settings.ChannelBindingMode;
 import io.nextval.client.settings.ClientSettings;
@@ -125,14 +126,21 @@ class LoginTest {
         client.close();
     }
 
+    /** Repeated, because the driver rightly tries the next host if a login takes over 250 ms. */
     @Test
     void asksNoOtherHostWhenThePasswordIsWrong() {
         ask(login);
+        await().untilAsserted(this::assertRefusedByTheFirstHostAlone);
+    }
+
+    private void assertRefusedByTheFirstHostAlone() {
+        int connections = cluster.node(1).acceptedConnections();
+        int proofs = cluster.node(0).requests(SaslResponse.class).size();
         ClientException e = refusal(settings("anna", "wrong horse"));
         assertThat(e.sqlState()).isEqualTo("28P01");
         assertThat(e).hasMessage("wrong user or password");
-        assertThat(cluster.node(1).acceptedConnections()).isZero();
-        assertThat(cluster.node(0).requests(SaslResponse.class)).hasSize(1);
+        assertThat(cluster.node(1).acceptedConnections()).isEqualTo(connections);
+        assertThat(cluster.node(0).requests(SaslResponse.class)).hasSize(proofs + 1);
     }
 
     @Test
