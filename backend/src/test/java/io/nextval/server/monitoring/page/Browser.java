@@ -1,5 +1,7 @@
 package io.nextval.server.monitoring.page;
 
+import io.nextval.testkit.FreePorts;
+
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
 
@@ -55,8 +57,9 @@ final class Browser implements AutoCloseable {
      * @param profile an empty directory
      */
     Browser(Path profile, String... moreOptions) throws IOException, InterruptedException {
+        // Given port 0, chromedriver picks a free IPv6 port and exits if it is in use on IPv4.
         driver =
-                new ProcessBuilder(found("chromedriver").toString(), "--port=0")
+                new ProcessBuilder(found("chromedriver").toString(), "--port=" + FreePorts.next())
                         .redirectErrorStream(true)
                         .start();
         boolean begun = false;
@@ -108,13 +111,15 @@ final class Browser implements AutoCloseable {
     }
 
     private static String port(BufferedReader output) throws IOException {
+        StringBuilder printed = new StringBuilder();
         for (String line = output.readLine(); line != null; line = output.readLine()) {
             Matcher started = STARTED.matcher(line);
             if (started.matches()) {
                 return started.group(1);
             }
+            printed.append('\n').append(line);
         }
-        throw new IOException("chromedriver did not start");
+        throw new IOException("chromedriver did not start:" + printed);
     }
 
     private Object send(String uri, Map<String, ?> body) throws IOException, InterruptedException {
