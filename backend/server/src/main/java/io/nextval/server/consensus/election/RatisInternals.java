@@ -55,6 +55,14 @@ public final class RatisInternals {
         call(member, "changeToCandidate", boolean.class, true);
     }
 
+    /**
+     * Ends the short timeout of the first election after a start. Ratis keeps it while rounds time
+     * out, so it would never count votes that take longer. Does not need the monitor.
+     */
+    public static void useRegularElectionTimeout(RaftServer.Division member) throws IOException {
+        call(member, "setFirstElection", Object.class, "a late vote");
+    }
+
     /** Makes a leader treat a follower as a member, and no longer as a node that is being added. */
     public static void markCaughtUp(FollowerInfo follower) throws IOException {
         call(follower, "catchUp");

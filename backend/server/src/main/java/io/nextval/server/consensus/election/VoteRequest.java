@@ -46,6 +46,7 @@ public final class VoteRequest {
     /**
      * Sends the request, and returns the voter's last reply.
      *
+     * @throws InterruptedIOException if Ratis ends the election round before the reply
      * @throws IOException if the voter does not answer in time, or the candidacy has ended
      */
     public RequestVoteReplyProto send(PeerConnection voter, long timeoutMillis) throws IOException {

@@ -12,6 +12,7 @@ import io.nextval.server.consensus.election.CheckQuorum;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
+import io.nextval.server.consensus.election.RatisInternals;
 import io.nextval.server.consensus.election.SplitVoteGuard;
 import io.nextval.server.consensus.election.StepDown;
 import io.nextval.server.consensus.election.VoteRequest;
@@ -313,10 +314,16 @@ final class PeerService implements RaftServerRpc {
         DurableVotes.force(server, request, disk);
         RaftRpcRequestProto header = request.getServerRequest();
         RaftGroupId group = RaftGroupId.valueOf(header.getRaftGroupId().getId());
-        RequestVoteReplyProto reply =
-                new VoteRequest(server.getDivision(group).getInfo(), request)
-                        .send(connectionTo(header.getReplyId()), timeoutMillis);
-        return reply.toBuilder().clearShouldShutdown().build();
+        RaftServer.Division candidate = server.getDivision(group);
+        try {
+            RequestVoteReplyProto reply =
+                    new VoteRequest(candidate.getInfo(), request)
+                            .send(connectionTo(header.getReplyId()), timeoutMillis);
+            return reply.toBuilder().clearShouldShutdown().build();
+        } catch (InterruptedIOException roundEnded) {
+            RatisInternals.useRegularElectionTimeout(candidate);
+            throw roundEnded;
+        }
     }
 
     @Override
