@@ -3,6 +3,7 @@ package io.nextval.server.cli.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.fixtures.ThreeNodes;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -343,6 +346,23 @@ final class RecoverIT {
                         .map(match -> Instant.parse(match.group(1)))
                         .toList();
         assertThat(times).as(plan).noneMatch(after::isBefore).anyMatch(t -> !t.isBefore(before));
+    }
+
+    /** A recovered directory has snapshots and no log until its first start. */
+    @Test
+    void doesNotKnowTheTimeOfTheLastEntryWithoutALog() throws Exception {
+        Path data = left();
+        RecoverRun.of(data, "--yes").done();
+
+        StringWriter plan = new StringWriter();
+        try (StoppedNode node = StoppedNode.open(data)) {
+            new RecoveryReport(new Recovery(node, List.of(), 1000)).print(new PrintWriter(plan));
+        }
+
+        assertThat(plan.toString())
+                .contains("last entry written  unknown, possibly long before ")
+                .contains("group 0 has a snapshot but no log")
+                .doesNotContain(" ago");
     }
 
     @Test

@@ -118,6 +118,22 @@ class GroupDirectoryTest {
         assertThat(group).doesNotExist();
     }
 
+    @Test
+    void searchesPastADamagedSegmentOnlyIfTheSnapshotCoversIt() throws IOException {
+        segment("log_0-4", 0, 4);
+        Files.writeString(current.resolve("log_5-9"), "this is not a log segment");
+        segment("log_inprogress_10", 10, 11);
+        snapshot("sm", 1, 8);
+        assertThatThrownBy(() -> lastEntryBefore(10)).hasMessageContaining("log_5-9");
+
+        snapshot("sm", 1, 9);
+        assertThat(lastEntryBefore(10).getIndex()).isEqualTo(4);
+    }
+
+    private LogEntryProto lastEntryBefore(long index) throws IOException {
+        return new GroupDirectory(group).log().findLast(entry -> entry.getIndex() < index);
+    }
+
     /** The log reads the same before and after the repair. */
     private void assertRepairedTo(List<Long> indexes, String... segments) throws IOException {
         assertThat(read()).isEqualTo(indexes);
