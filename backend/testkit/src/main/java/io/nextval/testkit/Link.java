@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +34,9 @@ public final class Link implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int CHUNK_BYTES = 32 << 10;
     private static final int CHUNKS_IN_FLIGHT_MAX = 256;
+
+    /** Starting two threads for each connection would delay it on a busy machine. */
+    private static final Executor THREADS = Executors.newCachedThreadPool(Link::daemon);
 
     /** One direction. Faults may overlap, so each adds its own block or delay and removes it. */
     public static final class Direction {
@@ -90,7 +95,7 @@ public final class Link implements AutoCloseable {
     /** Listens at {@code address}, and forwards to the same port of 127.0.0.1. */
     Link(InetSocketAddress address) {
         this.address = address;
-        daemon(this::serve);
+        THREADS.execute(this::serve);
     }
 
     /** From the node that connects. */
@@ -152,8 +157,8 @@ public final class Link implements AutoCloseable {
             connections.add(socket);
             socket.setTcpNoDelay(true);
         }
-        daemon(() -> new Pump(client, server, requests).run());
-        daemon(() -> new Pump(server, client, replies).run());
+        THREADS.execute(() -> new Pump(client, server, requests).run());
+        THREADS.execute(() -> new Pump(server, client, replies).run());
     }
 
     private void discard(AutoCloseable socket) {
@@ -165,10 +170,10 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    private static void daemon(Runnable task) {
+    private static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "link");
         thread.setDaemon(true);
-        thread.start();
+        return thread;
     }
 
     /**
@@ -228,7 +233,7 @@ public final class Link implements AutoCloseable {
         private void enqueue(byte[] bytes) {
             if (!delivering) {
                 delivering = true;
-                daemon(this::deliver);
+                THREADS.execute(this::deliver);
             }
             if (bytes.length > 0 && direction.isImpaired()) {
                 direction.hits.incrementAndGet();
