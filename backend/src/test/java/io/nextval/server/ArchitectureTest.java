@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
@@ -21,6 +22,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /** Holds the direction of every arrow between modules and packages, and what code may not use. */
@@ -77,6 +80,29 @@ final class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.nextval.sql..", "io.nextval.server..")
                 .check(CLASSES);
+    }
+
+    /** It may start a thread for each task; {@code Background} reuses its threads. */
+    @Test
+    void serverDoesNotUseTheDefaultExecutorOfFutures() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + ".")
+                .and()
+                .resideOutsideOfPackage(SERVER + "cli..")
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "the executor is the default",
+                                ArchitectureTest::usesDefaultExecutor))
+                .check(CLASSES);
+    }
+
+    private static boolean usesDefaultExecutor(JavaMethodCall call) {
+        return call.getTargetOwner().isAssignableTo(CompletionStage.class)
+                && call.getName().matches(".*Async|delayedExecutor")
+                && call.getTarget().getRawParameterTypes().stream()
+                        .noneMatch(type -> type.isEquivalentTo(Executor.class));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -25,6 +26,9 @@ public final class Dns implements Resolver {
 
     private final Map<String, CompletableFuture<List<InetAddress>>> lookups =
             new ConcurrentHashMap<>();
+
+    /** Reused, because starting a thread blocks the caller, which may be a node's event loop. */
+    private final Executor threads = Threads.pool("nextval-lookup");
 
     private Dns() {}
 
@@ -54,7 +58,7 @@ public final class Dns implements Resolver {
         if (running != null) {
             return running;
         }
-        Threads.start("nextval-lookup", () -> run(host, fresh));
+        threads.execute(() -> run(host, fresh));
         return fresh;
     }
 

@@ -1,21 +1,36 @@
 package io.nextval.client.connection;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of the client: daemons that live as long as one attempt to connect or one lookup, and
- * a timer that is there while it is needed. They take over nothing from whoever starts them.
+ * The threads of the client: daemons that live as long as one attempt to connect, and a timer and
+ * pools whose threads end when they are idle. They take over nothing from whoever starts them.
  */
 public final class Threads {
-    private static final int TIMER_IDLE_SECONDS = 5;
+    private static final int IDLE_SECONDS = 5;
     private static final ScheduledThreadPoolExecutor TIMER = timer();
 
     private Threads() {}
 
     static void start(String name, Runnable task) {
         thread(name, task).start();
+    }
+
+    /** Runs each task at once, on an idle thread if there is one. */
+    static Executor pool(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new SynchronousQueue<>(),
+                shared(name));
     }
 
     /** Runs a short task after that time, whatever the callers' own threads and pools are at. */
@@ -29,16 +44,18 @@ public final class Threads {
         return thread;
     }
 
+    private static ThreadFactory shared(String name) {
+        return task -> {
+            Thread thread = thread(name, task);
+            thread.setContextClassLoader(Threads.class.getClassLoader());
+            return thread;
+        };
+    }
+
     private static ScheduledThreadPoolExecutor timer() {
         ScheduledThreadPoolExecutor timer =
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        task -> {
-                            Thread thread = thread("nextval-timer", task);
-                            thread.setContextClassLoader(Threads.class.getClassLoader());
-                            return thread;
-                        });
-        timer.setKeepAliveTime(TIMER_IDLE_SECONDS, TimeUnit.SECONDS);
+                new ScheduledThreadPoolExecutor(1, shared("nextval-timer"));
+        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         timer.setRemoveOnCancelPolicy(true);
         return timer;

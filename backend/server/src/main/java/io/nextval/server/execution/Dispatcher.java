@@ -25,6 +25,7 @@ import io.nextval.server.monitoring.instruments.Events;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.StateLimits;
+import io.nextval.server.threads.Background;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
@@ -48,7 +49,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -104,8 +104,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
      */
     private void warmUpLater() {
         boolean serves = view.replicas().stream().allMatch(GroupReplica::hasAppliedTerm);
-        CompletableFuture.delayedExecutor(
-                        serves ? SETTLED_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
+        Background.after(serves ? SETTLED_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(serves ? this::warmUp : this::warmUpLater);
     }
 

@@ -2,6 +2,7 @@ package io.nextval.server.cluster.leadership;
 
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.threads.Background;
 
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class VoterReachability {
         long now = System.nanoTime();
         long due = askNotBefore.get();
         if (now - due >= 0 && askNotBefore.compareAndSet(due, now + AGAIN_NANOS)) {
-            var unused = CompletableFuture.runAsync(() -> ask(now));
+            var unused = CompletableFuture.runAsync(() -> ask(now), Background.THREADS);
         }
         List<String> voters = group.members();
         long reached =

@@ -4,6 +4,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.server.threads.Background;
 
 import org.jspecify.annotations.Nullable;
 
@@ -95,8 +96,7 @@ public final class PeerStatusExchange implements AutoCloseable {
                                         PeerIds.node(peer),
                                         asked.questioned(peer, question, millisMax)));
         long last = ++questions;
-        CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
-                .execute(() -> closeIfIdle(last));
+        Background.after(IDLE_SECONDS, TimeUnit.SECONDS).execute(() -> closeIfIdle(last));
         return answers;
     }
 

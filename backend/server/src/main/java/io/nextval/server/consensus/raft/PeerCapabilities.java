@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Feature;
+import io.nextval.server.threads.Background;
 
 import org.apache.ratis.protocol.RaftPeerId;
 
@@ -69,7 +70,7 @@ final class PeerCapabilities {
         return nanos <= 0
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(
-                        () -> {}, CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS));
+                        () -> {}, Background.after(nanos, TimeUnit.NANOSECONDS));
     }
 
     private static CompletableFuture<Boolean> ask(Supplier<CompletableFuture<Boolean>> ask) {

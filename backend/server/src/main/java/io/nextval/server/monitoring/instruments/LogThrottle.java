@@ -7,6 +7,8 @@ import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 
+import io.nextval.server.threads.Background;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -16,7 +18,6 @@ import org.slf4j.helpers.MessageFormatter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -63,7 +64,7 @@ public final class LogThrottle extends TurboFilter {
     /** Limits the log of this process, if it logs through Logback. */
     public static void install() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            install(context, CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES));
+            install(context, Background.after(1, TimeUnit.MINUTES));
         }
     }
 

@@ -7,6 +7,7 @@ import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceList;
+import io.nextval.server.threads.Background;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +80,7 @@ final class SequenceIndex {
             var unused = coming.whenComplete((rows, problem) -> arrived(problem == null));
         }
         long question = ++questions;
-        CompletableFuture.delayedExecutor(KEPT_SECONDS, TimeUnit.SECONDS)
-                .execute(() -> forget(question));
+        Background.after(KEPT_SECONDS, TimeUnit.SECONDS).execute(() -> forget(question));
         return known == null || (coming != null && age > freshNanos + OLD_NANOS)
                 ? Objects.requireNonNull(coming)
                 : known;

@@ -6,6 +6,7 @@ import com.ongres.scram.common.StringPreparation;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.nextval.server.config.ServerLimits;
+import io.nextval.server.threads.Background;
 
 import org.jspecify.annotations.Nullable;
 
@@ -168,7 +169,7 @@ public final class PasswordLogins implements AutoCloseable {
         authenticator.failedLogins().failed(network, user, now);
         long delay = authenticator.failedLogins().delayMillis(network, user, now);
         LoginException wrong = LoginException.wrong(user, "wrong password, or no such user");
-        CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS)
+        Background.after(delay, TimeUnit.MILLISECONDS)
                 .execute(() -> result.completeExceptionally(wrong));
     }
 
