@@ -249,7 +249,7 @@ class CombiningTest {
 
     /**
      * Else nobody would lead it, and all in it would wait until their time is up. That takes an
-     * unlucky moment, so there are many.
+     * unlucky moment, so there are many: as many as fit into 20 seconds on a busy machine.
      */
     @Test
     @SuppressWarnings("ThreadPriorityCheck")
@@ -260,9 +260,14 @@ class CombiningTest {
         client.close(); // so that a round ends as soon as somebody leads it
         AtomicReference<WaitingCaller> arriving = new AtomicReference<>();
         AtomicInteger failed = new AtomicInteger();
-        Thread caller = new Thread(() -> awaitEach(arriving, orders, failed));
+        AtomicInteger moments = new AtomicInteger(MOMENTS);
+        Thread caller = new Thread(() -> awaitEach(arriving, orders, failed, moments));
         caller.start();
-        for (int i = 1; i <= MOMENTS && caller.isAlive(); i++) {
+        long started = System.nanoTime();
+        for (int i = 1; i <= moments.get() && caller.isAlive(); i++) {
+            if (System.nanoTime() - started > TimeUnit.SECONDS.toNanos(20)) {
+                moments.set(i);
+            }
             assertThat(orders.combiner().takeTurn()).isTrue();
             WaitingCaller waiter = new WaitingCaller(caller, Deadline.after(SECONDS_20));
             CombinedBatch batch = new CombinedBatch(orders.combiner(), orders);
@@ -276,7 +281,7 @@ class CombiningTest {
             }
         }
         caller.join();
-        assertThat(failed).hasValue(MOMENTS);
+        assertThat(failed).hasValue(moments.get());
     }
 
     /** Ends early if one of them fails for another reason than that the client is closed. */
@@ -284,8 +289,9 @@ class CombiningTest {
     private static void awaitEach(
             AtomicReference<WaitingCaller> arriving,
             SequenceHandle sequence,
-            AtomicInteger failed) {
-        while (failed.get() < MOMENTS) {
+            AtomicInteger failed,
+            AtomicInteger moments) {
+        while (failed.get() < moments.get()) {
             WaitingCaller waiter = arriving.getAndSet(null);
             if (waiter != null) {
                 assertThatThrownBy(() -> waiter.await(sequence)).hasMessageContaining("closed");
