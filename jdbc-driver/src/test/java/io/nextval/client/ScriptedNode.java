@@ -22,7 +22,9 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -55,6 +57,12 @@ public final class ScriptedNode implements Closeable {
 
     /** Send these bytes as they are. */
     public record Raw(String hex) implements Step {}
+
+    /**
+     * No two nodes get the same port. The driver keeps a URL's client for a second after its last
+     * connection, and that client would refuse the next test's node as one of another cluster.
+     */
+    private static final Set<Integer> USED_PORTS = ConcurrentHashMap.newKeySet();
 
     private final ScriptedCluster cluster;
     private final String id;
@@ -183,6 +191,10 @@ public final class ScriptedNode implements Closeable {
                         : secured.getServerSocketFactory().createServerSocket();
         opened.setReuseAddress(true);
         opened.bind(new InetSocketAddress(address, port), 50);
+        if (port == 0 && !USED_PORTS.add(opened.getLocalPort())) {
+            opened.close();
+            return false;
+        }
         port = opened.getLocalPort();
         listener = opened;
         acceptor = daemon(() -> accept(opened));
