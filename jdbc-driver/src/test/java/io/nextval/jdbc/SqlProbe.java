@@ -81,7 +81,10 @@ final class SqlProbe implements AutoCloseable {
         return assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         SQLException.class,
-                        e -> Assertions.assertThat(e.getSQLState()).as("%s", e).isEqualTo(sqlState));
+                        e ->
+                                Assertions.assertThat(e.getSQLState())
+                                        .as("%s", e)
+                                        .isEqualTo(sqlState));
     }
 
     private static List<@Nullable Object> cells(ResultSet rows) throws SQLException {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -131,7 +132,8 @@ class GroupDirectoryTest {
     }
 
     private LogEntryProto lastEntryBefore(long index) throws IOException {
-        return new GroupDirectory(group).log().findLast(entry -> entry.getIndex() < index);
+        StoredLog log = new GroupDirectory(group).log();
+        return Objects.requireNonNull(log.findLast(entry -> entry.getIndex() < index));
     }
 
     /** The log reads the same before and after the repair. */
