@@ -33,8 +33,16 @@ import java.util.concurrent.atomic.AtomicReference;
 /** Queries of the shapes that take longest to plan, as large as the limits let them be. */
 @Timeout(120)
 final class WorstQueriesTest {
-    /** Time on the processor for one query, in a JVM that may be cold. */
-    private static final Duration SLOW = Duration.ofSeconds(4);
+    /**
+     * Processor time for one query: the planner's deadline, and as much again for parsing and for
+     * the steps that do not check the deadline.
+     */
+    private static final Duration SLOW = Duration.ofMillis(2 * QueryLimits.PLAN_MILLIS_MAX);
+
+    /** On a slow machine, a query with this many copies of a part may reach the deadline. */
+    private static final int SIZE_THAT_MAY_TIME_OUT = 990;
+
+    private static final String TIMED_OUT = "planning the query takes longer than 5000 ms";
 
     private static final int SMALL_STACK_BYTES = 256 * 1024;
     private static final String WIDE = "information_schema.columns";
@@ -122,7 +130,11 @@ final class WorstQueriesTest {
     private static void assertPlannedInTime(String pattern, int... sizes)
             throws InterruptedException {
         for (int size : sizes) {
-            if (assertPlannedInTime(text(pattern, size)).equals("planned")) {
+            Object outcome = assertPlannedInTime(text(pattern, size));
+            if (size < SIZE_THAT_MAY_TIME_OUT) {
+                assertThat(outcome).as("%d copies in %s", size, pattern).isNotEqualTo(TIMED_OUT);
+            }
+            if (outcome.equals("planned")) {
                 return;
             }
         }
@@ -143,7 +155,7 @@ final class WorstQueriesTest {
         thread.join();
         assertThat(outcome.get())
                 .as(() -> sql.substring(0, Math.min(200, sql.length())))
-                .isIn("planned", "54000", "54001", "54011", "0AX00");
+                .isIn("planned", TIMED_OUT, "54000", "54001", "54011", "0AX00");
         assertThat(time.get()).isPositive().isLessThan(SLOW);
         return Objects.requireNonNull(outcome.get());
     }
@@ -158,13 +170,13 @@ final class WorstQueriesTest {
         } catch (SqlException e) {
             return e.sqlState();
         } catch (QueryException e) {
-            return e.sqlState();
+            return TIMED_OUT.equals(e.getMessage()) ? TIMED_OUT : e.sqlState();
         } catch (Throwable e) {
             return e;
         }
     }
 
-    /** By a clock that jumps, since no query takes so long that the other limits let through. */
+    /** Uses a clock that jumps, because on a fast machine no query reaches the deadline. */
     @Test
     void planningEndsAtItsDeadline() throws SqlException {
         Query query = (Query) Parser.parse("SELECT a.name FROM nextval.sequences a");
@@ -173,7 +185,7 @@ final class WorstQueriesTest {
 
         assertThatExceptionOfType(QueryException.class)
                 .isThrownBy(() -> plansThatTake(limit + 1).plan(query, "public"))
-                .withMessage("planning the query takes longer than 5000 ms")
+                .withMessage(TIMED_OUT)
                 .satisfies(e -> assertThat(e.sqlState()).isEqualTo("54001"));
     }
 
