@@ -103,13 +103,9 @@ public final class Distribution {
         }
     }
 
-    /** Has nodes run as users' do, not as quick to start. */
-    public String[] shippedOptions() {
-        return new String[] {
-            "@" + directory.resolve("conf").resolve("server.jvm.options"),
-            "-XX:TieredStopAtLevel=4",
-            "-Dnextval.warmUp=true"
-        };
+    /** The setting that gives nodes the shipped JVM options instead of those for tests. */
+    public String shippedOptions() {
+        return "@" + directory.resolve("conf").resolve("server.jvm.options");
     }
 
     public Path directory() {
@@ -133,7 +129,9 @@ public final class Distribution {
     private List<String> java(List<String> options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JVM_OPTIONS);
+        if (!options.contains(shippedOptions())) {
+            command.addAll(JVM_OPTIONS);
+        }
         command.addAll(options);
         command.add("-cp");
         // Its manifest names the other jars. Version 0.1.0 has the commands in the server jar.
