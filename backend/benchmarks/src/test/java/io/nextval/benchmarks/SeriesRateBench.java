@@ -13,18 +13,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -70,7 +63,9 @@ final class SeriesRateBench {
         for (int turn = 0; turn <= TURNS; turn++) { // turn 0 warms up
             for (int i = 0; i < CASES.size(); i++) {
                 long begin = System.nanoTime();
-                long made = run(url, CASES.get(i).draw());
+                long made =
+                        new Callers(CALLERS, TENANTS, CASES.get(i).draw())
+                                .run(() -> DriverManager.getConnection(url), TURN);
                 rates[i][turn] = made * 1e9 / (System.nanoTime() - begin);
                 calls[i] += made;
             }
@@ -101,38 +96,5 @@ final class SeriesRateBench {
             }
             assertThat(statement.executeBatch()).hasSize(TENANTS);
         }
-    }
-
-    /** Returns how many calls all callers made in one turn. */
-    private static long run(String url, String sql) throws Exception {
-        long endNanos = System.nanoTime() + TURN.toNanos();
-        List<Callable<Long>> callers = new ArrayList<>();
-        for (int i = 0; i < CALLERS; i++) {
-            SplittableRandom random = new SplittableRandom(i);
-            callers.add(() -> call(url, sql, random, endNanos));
-        }
-        ExecutorService threads = Executors.newFixedThreadPool(CALLERS);
-        try {
-            long calls = 0;
-            for (Future<Long> caller : threads.invokeAll(callers)) {
-                calls += caller.get();
-            }
-            return calls;
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    private static long call(String url, String sql, SplittableRandom random, long endNanos)
-            throws SQLException {
-        long calls = 0;
-        try (Connection connection = DriverManager.getConnection(url);
-                PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (; System.nanoTime() - endNanos < 0; calls++) {
-                statement.setString(1, "tenant" + random.nextInt(TENANTS));
-                statement.executeQuery().close();
-            }
-        }
-        return calls;
     }
 }
