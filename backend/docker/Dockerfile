@@ -1,7 +1,7 @@
 # Image of a Nextval node, built from the packaged distribution:
 #
 #   backend/bin/nextval version                       # builds it, if it is missing or outdated
-#   docker build -f backend/docker/Dockerfile -t nextval/nextval:0.2.0 backend
+#   docker build -f backend/docker/Dockerfile -t nextval/nextval:0.3.0 backend
 #
 # BASE_IMAGE is any image with a JRE, 17 or newer, and a shell.
 ARG BASE_IMAGE=eclipse-temurin:25-jre

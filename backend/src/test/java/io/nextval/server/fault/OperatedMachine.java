@@ -148,6 +148,6 @@ final class OperatedMachine implements AutoCloseable {
     public void close() throws IOException {
         kill();
         Files.deleteIfExists(
-                file("/opt/nextval-0.2.0/lib")); // it leads out of the test's directory
+                file("/opt/nextval-0.3.0/lib")); // it leads out of the test's directory
     }
 }
