@@ -58,6 +58,43 @@ groups:
             is open in both directions between it and the other nodes. The nodes' logs show refused
             connections.
 
+      - alert: NextvalDiverged
+        expr: max by (job, kind) (nextval_consistency_problems{kind=~"replicas_differ|two_leaders"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: The nodes of {{ $labels.job }} disagree ({{ $labels.kind }})
+          description: >-
+            Numbers may be issued twice. Stop the applications and keep all data directories.
+            `nextval status` names the group and the nodes. See "Consistency problems" in
+            docs/operating.md.
+
+      # Only while some node has a leader for each group; otherwise NextvalNoLeader fires.
+      - alert: NextvalGroupUnreachable
+        expr: >-
+          nextval_consistency_problems{kind="group_unreachable"} > 0
+          unless on (job) (max by (job, group) (nextval_group_has_leader) == 0
+          unless max by (job, group) (nextval_group_slots) == 0)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: Node {{ $labels.instance }} of {{ $labels.job }} cannot reach a group
+          description: >-
+            Calls through this node may time out. `nextval status` and the node's log name the group and
+            the reason. See "Consistency problems" in docs/operating.md.
+
+      - alert: NextvalWrongNode
+        expr: max by (job) (nextval_consistency_problems{kind="wrong_node"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A node of {{ $labels.job }} answers at the Raft address of another
+          description: >-
+            The other node counts as down. `nextval status` names both. Start the absent node at another
+            address, remove it from the cluster, or correct its host name.
+
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10
         labels:

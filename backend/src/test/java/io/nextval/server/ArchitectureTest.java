@@ -46,6 +46,7 @@ final class ArchitectureTest {
                     "security.auth",
                     "security.tls",
                     "monitoring.instruments",
+                    "consensus.internals",
                     "consensus.transport",
                     "consensus.election",
                     "consensus.replication",
@@ -95,6 +96,39 @@ final class ArchitectureTest {
                         DescribedPredicate.describe(
                                 "the executor is the default",
                                 ArchitectureTest::usesDefaultExecutor))
+                .check(CLASSES);
+    }
+
+    /** The JDK cancels a periodic task at its first failure, in silence. */
+    @Test
+    void periodicTasksAreScheduledInOnePlace() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + ".")
+                .and()
+                .resideOutsideOfPackage(SERVER + "threads..")
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "it schedules a periodic task",
+                                call ->
+                                        call.getName()
+                                                .matches(
+                                                        "scheduleWithFixedDelay|scheduleAtFixedRate")))
+                .check(CLASSES);
+    }
+
+    /** Otherwise the check at start-up would miss a member. */
+    @Test
+    void consensusUsesReflectionInOnePackage() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + "consensus..")
+                .and()
+                .resideOutsideOfPackage(SERVER + "consensus.internals..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("java.lang.reflect..", "java.lang.invoke..")
                 .check(CLASSES);
     }
 

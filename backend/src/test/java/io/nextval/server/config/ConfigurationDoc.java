@@ -64,6 +64,9 @@ final class ConfigurationDoc {
             snapshots, which compact the logs of groups that have little traffic. |
             | `nextval.raft.logPreserve` | `10000` | Number of recent entries that log compaction \
             keeps, so that a lagging follower can catch up without a snapshot. |
+            | `nextval.raft.compareMillis` | `30000` | Milliseconds between two comparisons of \
+            a group's replicas, for up to 16 MiB of data. The other times of the \
+            [consistency check](operating.md#consistency-problems) are in proportion. |
             | `nextval.memory.graceSeconds` | `120` | Seconds for which the heap of an \
             unreachable node still limits the [memory budget](sizing.md). |
             | `nextval.log.level` | `INFO` | Level of Nextval's own loggers, such as `DEBUG` or \

@@ -1,5 +1,6 @@
 package io.nextval.server.cluster;
 
+import io.nextval.server.cluster.consistency.ConsistencyCheck;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
 import io.nextval.server.command.NodeRecord;
@@ -31,6 +32,7 @@ public final class ClusterView {
     private final String nodeId;
     private final TwoPhaseCommitCoordinator coordinator;
     private final PeerStatusExchange others;
+    private final ConsistencyCheck consistency;
     private final Readiness readiness;
     private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
     private volatile boolean fullWithoutBudget;
@@ -40,7 +42,9 @@ public final class ClusterView {
             NodeConfig config,
             String nodeId,
             TwoPhaseCommitCoordinator coordinator,
-            PeerStatusExchange others) {
+            PeerStatusExchange others,
+            ConsistencyCheck consistency) {
+        this.consistency = consistency;
         this.others = others;
         this.raft = raft;
         this.config = config;
@@ -67,6 +71,11 @@ public final class ClusterView {
     /** How the other nodes are. */
     public PeerStatusExchange others() {
         return others;
+    }
+
+    /** What this node finds when it compares its replicas with those of the others. */
+    public ConsistencyCheck consistency() {
+        return consistency;
     }
 
     /** How full the replicated state is; about a second old. */

@@ -13,14 +13,13 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -74,18 +73,14 @@ final class MaintenanceLoop implements AutoCloseable {
         this.features = new FeatureDiscovery(raft);
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("maintenance"));
-        thread.execute(this::runAndReschedule);
+        Periodic.selfPaced(thread, "maintenance", this::run);
     }
 
-    private void runAndReschedule() {
+    /** Returns the pause before the next round. */
+    private long run() {
         runJobs();
         boolean single = raft.replicas().get(0).members().size() == 1;
-        long pause = single && !slots.assigned() ? SINGLE_NODE_PERIOD_MILLIS : PERIOD_MILLIS;
-        try {
-            var unused = thread.schedule(this::runAndReschedule, pause, TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            // The node is closing.
-        }
+        return single && !slots.assigned() ? SINGLE_NODE_PERIOD_MILLIS : PERIOD_MILLIS;
     }
 
     private void runJobs() {

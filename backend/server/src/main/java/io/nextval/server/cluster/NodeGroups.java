@@ -6,6 +6,7 @@ import io.nextval.server.cluster.bootstrap.ControlRequestHandler;
 import io.nextval.server.cluster.bootstrap.NodeIntroduction;
 import io.nextval.server.cluster.bootstrap.RemovalCheck;
 import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
+import io.nextval.server.cluster.consistency.ConsistencyCheck;
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.LostDirectoryMessages;
 import io.nextval.server.cluster.directory.NodeIdentity;
@@ -19,6 +20,7 @@ import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.internals.RatisCheck;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerList;
 import io.nextval.server.consensus.transport.PeerPort;
@@ -59,6 +61,7 @@ public final class NodeGroups implements AutoCloseable {
     private @Nullable MaintenanceLoop maintenance;
     private @Nullable TwoPhaseCommitCoordinator coordinator;
     private @Nullable GroupController groupController;
+    private @Nullable ConsistencyCheck consistency;
 
     /** Locks the data directory; TLS between the nodes is as the configuration says. */
     public NodeGroups(NodeConfig config, Consumer<StartupException> fatal) {
@@ -73,6 +76,7 @@ public final class NodeGroups implements AutoCloseable {
      * @throws StartupException in the operator's words
      */
     public NodeGroups(NodeConfig config, ServerTls tls, Consumer<StartupException> fatal) {
+        RatisCheck.verify();
         this.config = config;
         this.tls = tls;
         this.fatal = fatal;
@@ -211,7 +215,8 @@ public final class NodeGroups implements AutoCloseable {
         TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
         coordinator = running;
         groupController = new GroupController(opened, belongs, directory, running);
-        return new ClusterView(opened, config, config.id(), running, others);
+        consistency = new ConsistencyCheck(opened, belongs.peerId(), others);
+        return new ClusterView(opened, config, config.id(), running, others, consistency);
     }
 
     /** Has the cluster let this node in; a node that it refuses leaves nothing behind. */
@@ -315,6 +320,9 @@ public final class NodeGroups implements AutoCloseable {
 
     @Override
     public void close() {
+        if (consistency != null) {
+            consistency.close();
+        }
         others.close();
         if (groupController != null) {
             groupController.close();

@@ -31,7 +31,8 @@ final class SampleReport {
                     1_800_000_000,
                     1_700_000_000,
                     List.of(),
-                    List.of(second(1_200, 100), second(1_000, 50)));
+                    List.of(second(1_200, 100), second(1_000, 50)),
+                    List.of());
 
     static final ClusterReport REPORT =
             new ClusterReport(

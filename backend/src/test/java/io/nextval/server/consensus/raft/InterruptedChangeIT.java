@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.soak.testbed.Patience;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -11,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Changes of the members that not every node sees through.
@@ -34,9 +38,10 @@ class InterruptedChangeIT {
             List<String> others = IDS.stream().filter(id -> !id.equals(leader)).toList();
             String removed = others.get(0);
             nodes.stop(removed);
+            nodes.change(now -> now.demoted(removed));
             nodes.change(now -> now.without(removed));
             // Only the leader is left to answer, and in a new term, by which its answer is noticed.
-            nodes.change(now -> now.without(others.get(1)));
+            nodes.change(now -> now.demoted(others.get(1)));
             nodes.stop(others.get(1));
             nodes.restart(leader);
             long term = nodes.group(nodes.leader()).term();
@@ -53,53 +58,87 @@ class InterruptedChangeIT {
         }
     }
 
-    /**
-     * The leader and one learner have the entry that begins to promote four learners, which is no
-     * quorum. After a restart, the leader needs the votes of that learner and of one without it.
-     */
     @Test
-    void aLeaderIsElectedInTheMiddleOfAPromotion() throws Exception {
-        List<String> ids = List.of("n1", "n2", "n3", "n4", "n5");
-        try (LocalGroup nodes = new LocalGroup(directory, ids)) {
-            String leader = nodes.leader();
-            List<String> learners = ids.stream().filter(id -> !id.equals(leader)).toList();
-            nodes.change(now -> new GroupPeers(List.of(leader), learners, false));
-            for (String learner : learners) {
-                await("it knows").atMost(LocalGroup.LIMIT).until(nodes.group(learner)::demoted);
-                nodes.node(learner).reopen(nodes.group(learner));
+    void refusesAnyStepButOneVoterAtATime() throws IOException {
+        try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
+            Roles roles = Roles.withLearner(nodes);
+            GroupPeers before = nodes.group(roles.leader()).peers();
+            List<UnaryOperator<GroupPeers>> unsafe =
+                    List.of(
+                            now -> now.demoted(roles.second()).promoted(roles.fourth()),
+                            now -> now.demoted(roles.second()).demoted(roles.third()),
+                            now -> now.demoted(roles.leader()),
+                            now -> now.without(roles.second()),
+                            now -> now.promoted("n5"));
+
+            for (UnaryOperator<GroupPeers> step : unsafe) {
+                assertThatThrownBy(() -> nodes.change(step))
+                        .isInstanceOf(IllegalArgumentException.class);
             }
-            learners.subList(1, 4).forEach(nodes::stop);
-            assertThatThrownBy(() -> nodes.change(now -> new GroupPeers(ids, List.of(), false)))
-                    .isInstanceOf(IOException.class);
-            assertThat(nodes.group(learners.get(0)).peers())
-                    .isEqualTo(new GroupPeers(ids, List.of(), false));
 
-            nodes.restart(learners.get(0));
-            nodes.restart(learners.get(1));
-            nodes.restart(leader);
-
-            await("the promotion is complete")
-                    .atMost(LocalGroup.LIMIT)
-                    .until(
-                            () ->
-                                    nodes.group(nodes.leader())
-                                            .peers()
-                                            .equals(new GroupPeers(ids, List.of(), true)));
-            assertThat(nodes.fatal).isEmpty();
+            assertThat(nodes.group(roles.leader()).peers()).isEqualTo(before);
         }
     }
 
     @Test
+    void startsNoChangeWhileTheLastOneIsUncommitted() throws Exception {
+        try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
+            Roles roles = Roles.withLearner(nodes);
+            GroupReplica leader = nodes.group(roles.leader());
+            nodes.stop(roles.third());
+            nodes.stop(roles.fourth());
+            var unused =
+                    Patience.inBackground(
+                            () -> {
+                                nodes.change(now -> now.promoted(roles.fourth()));
+                                return true;
+                            });
+            await("the entry")
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> leader.members().size() == 4);
+
+            GroupPeers now = leader.peers();
+            assertThatThrownBy(
+                            () ->
+                                    nodes.node(roles.leader())
+                                            .change(leader, now, now.demoted(roles.third())))
+                    .isInstanceOf(IOException.class);
+
+            assertThat(leader.members()).hasSize(4);
+        }
+    }
+
+    /** Only the leader has the entry. After a restart, it needs the vote of the learner. */
+    @Test
+    void aLeaderIsElectedInTheMiddleOfAPromotion() throws Exception {
+        try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
+            Roles roles = Roles.withLearner(nodes);
+            List.of(roles.second(), roles.third(), roles.fourth()).forEach(nodes::stop);
+            assertThatThrownBy(() -> nodes.change(now -> now.promoted(roles.fourth())))
+                    .isInstanceOf(IOException.class);
+
+            nodes.restart(roles.second());
+            nodes.restart(roles.fourth());
+            nodes.restart(roles.leader());
+
+            assertThat(nodes.group(nodes.leader()).members()).isEqualTo(FOUR_IDS);
+            assertThat(nodes.fatal).isEmpty();
+        }
+    }
+
+    /** The promoted node is the only survivor that has the latest entry. */
+    @Test
     void aVoterThatMissedAPromotionElectsThePromotedNode() throws Exception {
         try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
-            Swap swap = Swap.prepare(nodes);
-            nodes.stop(swap.staying());
-            nodes.change(swap::apply);
-            nodes.stop(swap.leader());
+            Roles roles = Roles.withLearner(nodes);
+            nodes.stop(roles.third());
+            nodes.change(now -> now.promoted(roles.fourth()));
+            nodes.change(now -> now.demoted(roles.second()));
+            nodes.stop(roles.leader());
+            nodes.stop(roles.second());
+            nodes.restart(roles.third());
 
-            nodes.restart(swap.staying());
-
-            assertThat(nodes.leader()).isEqualTo(swap.promoted());
+            assertThat(nodes.leader()).isEqualTo(roles.fourth());
             assertThat(nodes.fatal).isEmpty();
         }
     }
@@ -108,42 +147,41 @@ class InterruptedChangeIT {
     @Test
     void aLeaderIsElectedAfterTheOldOneReachedOnlyTheNodeThatItWasDemoting() throws Exception {
         try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
-            Swap swap = Swap.prepare(nodes);
-            nodes.stop(swap.promoted());
-            nodes.stop(swap.staying());
-            assertThatThrownBy(() -> nodes.change(swap::apply)).isInstanceOf(IOException.class);
-            assertThat(nodes.group(swap.leader()).peers().voters()).contains(swap.promoted());
-            nodes.stop(swap.leader());
+            Roles roles = Roles.of(nodes);
+            nodes.stop(roles.second());
+            nodes.stop(roles.third());
+            assertThatThrownBy(() -> nodes.change(now -> now.demoted(roles.fourth())))
+                    .isInstanceOf(IOException.class);
+            assertThat(nodes.group(roles.leader()).learners()).containsExactly(roles.fourth());
 
-            nodes.restart(swap.demoted());
-            nodes.restart(swap.promoted());
-            nodes.restart(swap.staying());
+            nodes.stop(roles.leader());
+            nodes.restart(roles.second());
+            nodes.restart(roles.third());
 
-            assertThat(nodes.leader()).isIn(swap.staying(), swap.demoted());
+            assertThat(nodes.group(nodes.leader()).members()).isEqualTo(FOUR_IDS);
             assertThat(nodes.fatal).isEmpty();
         }
     }
 
-    /** Of three voters, one gives its vote to a learner. */
-    private record Swap(String leader, String staying, String demoted, String promoted) {
-        static Swap prepare(LocalGroup nodes) throws IOException, InterruptedException {
+    private record Roles(String leader, String second, String third, String fourth) {
+        static Roles of(LocalGroup nodes) {
             String leader = nodes.leader();
             List<String> others = FOUR_IDS.stream().filter(id -> !id.equals(leader)).toList();
-            String learner = others.get(2);
-            nodes.change(now -> now.demoted(learner));
-            GroupPeers peers = nodes.group(leader).peers();
+            return new Roles(leader, others.get(0), others.get(1), others.get(2));
+        }
+
+        /** The fourth node becomes a learner. */
+        static Roles withLearner(LocalGroup nodes) throws IOException {
+            Roles roles = of(nodes);
+            nodes.change(now -> now.demoted(roles.fourth()));
+            GroupPeers peers = nodes.group(roles.leader()).peers();
             await("all know")
                     .atMost(LocalGroup.LIMIT)
                     .until(
                             () ->
-                                    others.stream()
+                                    FOUR_IDS.stream()
                                             .allMatch(id -> nodes.group(id).peers().equals(peers)));
-            nodes.node(learner).reopen(nodes.group(learner));
-            return new Swap(leader, others.get(0), others.get(1), learner);
-        }
-
-        GroupPeers apply(GroupPeers now) {
-            return now.demoted(demoted).withMember(promoted);
+            return roles;
         }
     }
 }

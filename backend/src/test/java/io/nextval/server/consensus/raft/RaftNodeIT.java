@@ -31,6 +31,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,6 +127,26 @@ class RaftNodeIT {
             }
         }
         assertThat(fatal).isEmpty();
+    }
+
+    /** The group has had no leader, so Ratis has not stored its voters. */
+    @Test
+    void aNodeThatJoinedLaterIsNotTakenForAFirstVoter() throws Exception {
+        HostPort absent = HostPort.parse("127.0.0.1:1");
+        Map<String, HostPort> peers = new HashMap<>(Map.of("n2", absent, "n3", absent));
+        for (String joined : List.of("n4", "n5")) {
+            try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"))) {
+                peers.put("n1", port.address());
+                try (RaftNode node = start(port, peers)) {
+                    GroupReplica replica = node.replicas().get(0);
+                    if (!node.exists(replica)) {
+                        node.create(replica);
+                    }
+                    assertThat(replica.members()).containsExactly("n1", "n2", "n3");
+                }
+            }
+            peers.put(PeerIds.joined(joined, UUID.randomUUID()), absent);
+        }
     }
 
     private static MessageLite heartbeat(RaftGroupId group, long term) {

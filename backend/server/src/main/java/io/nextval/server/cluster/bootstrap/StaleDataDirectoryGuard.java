@@ -15,6 +15,7 @@ import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,7 +30,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -133,9 +133,8 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             running = true;
         }
         peerInquiry.admit();
-        var unused =
-                thread.scheduleWithFixedDelay(
-                        () -> tick(opened), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        Periodic.withDelay(
+                thread, "stale directory check", TICK_MILLIS, TICK_MILLIS, () -> tick(opened));
     }
 
     /** Answers a peer's request with what this node knows about that peer. Thread-safe. */
@@ -228,7 +227,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             return starts.objection(Long.parseLong(known[1]));
         }
         GroupReplica replica = raft.replica(Integer.parseInt(known[0]));
-        LogEnd has = replica == null ? LogEnd.NONE : raft.logEnd(replica);
+        LogEnd has = replica == null ? LogEnd.NONE : LogEnd.own(replica);
         LogEnd had = new LogEnd(Long.parseLong(known[1]), Long.parseLong(known[2]));
         return has.reaches(had)
                 ? ""
@@ -261,7 +260,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             if (!objection.isEmpty()) {
                 refuse(objection);
             }
-        } catch (RuntimeException e) {
+        } catch (IllegalStateException e) { // a group is closing
             LOG.debug("the check for a stale data directory failed; retrying", e);
         }
     }

@@ -16,6 +16,7 @@ import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +25,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -65,10 +65,11 @@ public final class GroupController implements AutoCloseable {
         this.mover = new SlotMover(raft, coordinator);
         this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("groups"));
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        thread.execute(this::runAndReschedule);
+        Periodic.selfPaced(thread, "group controller", this::run);
     }
 
-    private void runAndReschedule() {
+    /** Returns the pause before the next round. */
+    private long run() {
         boolean moving = false;
         try {
             moving = tick();
@@ -79,15 +80,7 @@ public final class GroupController implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             warnOnce("the groups could not be adjusted; trying again: " + e);
         }
-        try {
-            var unused =
-                    thread.schedule(
-                            this::runAndReschedule,
-                            moving ? MOVING_PERIOD_MILLIS : PERIOD_MILLIS,
-                            TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            // The node is closing.
-        }
+        return moving ? MOVING_PERIOD_MILLIS : PERIOD_MILLIS;
     }
 
     private void warnOnce(String text) {

@@ -3,9 +3,7 @@ package io.nextval.server.cluster.leadership;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,12 +21,10 @@ public final class PartialPartition {
     /** A node may hear of a new leader a moment later than the others do. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final RaftNode raft;
     private final TransferCandidates transferCandidates;
     private final Handover handover;
-    private final Map<Integer, Long> lastClosedNanos = new HashMap<>();
+
     private long moveNotBefore = System.nanoTime() + PATIENCE_NANOS;
     private boolean announced;
 
@@ -64,20 +60,7 @@ public final class PartialPartition {
         }
     }
 
-    /**
-     * A replica that is {@linkplain RaftNode#reopen reopened} hears nothing while it is closed, and
-     * until the next heartbeat. That says nothing about the network.
-     */
     private boolean missesLeader() {
-        long now = System.nanoTime();
-        lastClosedNanos.values().removeIf(closed -> now - closed > HEARTBEAT_NANOS);
-        boolean misses = false;
-        for (GroupReplica replica : raft.replicas()) {
-            if (!raft.exists(replica)) {
-                lastClosedNanos.put(replica.group(), now);
-            }
-            misses |= replica.leader().isEmpty() && !lastClosedNanos.containsKey(replica.group());
-        }
-        return misses;
+        return raft.replicas().stream().anyMatch(replica -> replica.leader().isEmpty());
     }
 }

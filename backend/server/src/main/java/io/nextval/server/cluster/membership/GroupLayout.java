@@ -9,24 +9,24 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Which nodes are to vote in which group, and the next step towards that. Every node has every
- * group, so a node that begins to vote has the log already, and a node that ceases to keeps it.
+ * Decides which nodes should vote in each group, and the next step towards that. Every node has
+ * every group, so a promoted node already has the log, and a demoted node keeps it.
  *
- * <p>A group has an odd number of members: an even one tolerates no more losses than one less. So
- * the second node of a cluster learns until there is a third, then both get their votes in one
- * step, and adding a node never makes the cluster more fragile. Where two vote after a third was
- * removed, both go on, since one alone would be the only safe copy.
+ * <p>Each step adds or removes a learner, or changes the role of one node. To replace a voter, the
+ * leader first promotes the successor, so the group never has fewer live voters than before.
  *
- * <p>Pure functions of what the catalog and the group's log say. Nodes go by the names of {@link
- * PeerIds}.
+ * <p>A group should have an odd number of voters, because an even number tolerates no more failures
+ * than one less. So a group with an odd number grows only when two learners are ready. If two
+ * voters remain after a removal, both keep their votes, since one alone would be the only safe
+ * copy.
+ *
+ * <p>All methods are pure functions. Nodes are named by their {@linkplain PeerIds peer ids}.
  */
 public final class GroupLayout {
     /** The catalog is small, and without it nobody logs in and nothing is created. */
@@ -109,15 +109,15 @@ public final class GroupLayout {
             List<String> wanted,
             Collection<String> staying,
             Predicate<String> ready) {
-        Set<String> members = new HashSet<>(now.voters());
-        List<String> heirs =
+        int voters = now.voters().size();
+        boolean odd = voters % 2 == 1;
+        List<String> successors =
                 wanted.stream().filter(p -> now.learners().contains(p) && ready.test(p)).toList();
         String leaving = first(now.voters(), p -> !staying.contains(p) && !p.equals(self));
         if (leaving != null) {
-            if (!heirs.isEmpty() && members.size() > 2) {
-                return now.without(leaving).withMember(heirs.get(0));
-            }
-            return now.without(leaving);
+            return odd && !successors.isEmpty()
+                    ? now.promoted(successors.get(0))
+                    : now.demoted(leaving);
         }
         String gone = first(now.learners(), p -> !staying.contains(p));
         if (gone != null) {
@@ -127,27 +127,22 @@ public final class GroupLayout {
         if (missing != null) {
             return now.withLearner(missing);
         }
-        boolean odd = members.size() % 2 == 1;
-        boolean needsHeir = !staying.contains(self) && members.size() == 1;
-        if (needsHeir || members.size() < wanted.size()) {
-            if (heirs.size() > 1 && odd) {
-                return now.withMember(heirs.get(0)).withMember(heirs.get(1));
-            }
-            return heirs.isEmpty() || (odd && !needsHeir) ? null : now.withMember(heirs.get(0));
+        boolean onlyVoterLeaves = !staying.contains(self) && voters == 1;
+        if (onlyVoterLeaves || voters < wanted.size()) {
+            int needed = odd && !onlyVoterLeaves ? 2 : 1;
+            return successors.size() < needed ? null : now.promoted(successors.get(0));
         }
         if (wanted.size() < 3) {
             return null;
         }
         String surplus = first(now.voters(), p -> !wanted.contains(p) && !p.equals(self));
-        if (members.size() > wanted.size()) {
+        if (voters > wanted.size()) {
             // A silent voter goes first; if it is wanted, it displaces the surplus one on return.
             String silent = first(now.voters(), p -> !ready.test(p) && !p.equals(self));
             String demoted = silent != null ? silent : surplus;
             return demoted == null ? null : now.demoted(demoted);
         }
-        return heirs.isEmpty() || surplus == null
-                ? null
-                : now.demoted(surplus).withMember(heirs.get(0));
+        return successors.isEmpty() || surplus == null ? null : now.promoted(successors.get(0));
     }
 
     /**

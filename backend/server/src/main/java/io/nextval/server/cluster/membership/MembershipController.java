@@ -16,6 +16,7 @@ import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,9 +95,7 @@ public final class MembershipController implements AutoCloseable {
         this.legacyVoterDetector = new LegacyVoterDetector(others);
         this.fatal = fatal;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("membership"));
-        var unused =
-                thread.scheduleWithFixedDelay(
-                        this::reconcile, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        Periodic.withDelay(thread, "membership", PERIOD_MILLIS, PERIOD_MILLIS, this::reconcile);
     }
 
     /** The addresses of the cluster's nodes, by {@linkplain PeerIds peer id}. Thread-safe. */
@@ -134,10 +133,6 @@ public final class MembershipController implements AutoCloseable {
             Plan localPlan = Plan.of(catalog.state());
             updateAddresses(localPlan, catalog.hasAppliedTerm());
             for (GroupReplica replica : raft.replicas()) {
-                if (replica.demoted()) {
-                    LOG.info("group {}: this node is now a learner", replica.group());
-                    raft.reopen(replica);
-                }
                 if (replica.leading()) {
                     observe(replica);
                 }
@@ -155,7 +150,7 @@ public final class MembershipController implements AutoCloseable {
             stopIfRemoved(localPlan);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | IllegalStateException e) { // Ratis throws the latter if a term ends
             LOG.debug("a membership change failed; retrying", e);
         }
     }
@@ -252,7 +247,7 @@ public final class MembershipController implements AutoCloseable {
                 plan.replicas() == Replicas.UNSET
                         && replica.group() != GroupState.CATALOG_GROUP
                         && plan.staying().size() >= Replicas.DEFAULT_VOTERS
-                        && replica.peers().voters().size() <= LegacyVoterDetector.VOTERS;
+                        && replica.peers().voters().size() < Replicas.DEFAULT_VOTERS;
         return growsByDefault && legacyVoterDetector.possible()
                 ? LegacyVoterDetector.VOTERS
                 : Replicas.voters(plan.replicas());
@@ -305,7 +300,10 @@ public final class MembershipController implements AutoCloseable {
                 .allMatch(in -> in.settled() && !in.has(peer));
     }
 
-    /** Changes a group, but only on the basis of a linearizable read of the catalog. */
+    /**
+     * Changes a group, but only on the basis of a linearizable read of the catalog. Steps follow
+     * each other at once, so that the group has an even number of voters only briefly.
+     */
     private void change(GroupReplica replica) throws InterruptedException, IOException {
         Plan plan;
         try {
@@ -314,6 +312,14 @@ public final class MembershipController implements AutoCloseable {
             throw new IOException("the catalog does not answer", e);
         }
         updateAddresses(plan, true);
+        boolean changed = step(replica, plan);
+        if (changed && replica.peers().voters().size() % 2 == 0) {
+            step(replica, plan);
+        }
+    }
+
+    /** Takes the next step, and returns whether there was one. */
+    private boolean step(GroupReplica replica, Plan plan) throws IOException {
         GroupPeers now = replica.peers();
         GroupPeers next = next(replica, plan);
         if (next != null) {
@@ -336,6 +342,7 @@ public final class MembershipController implements AutoCloseable {
                     next.learners());
             raft.change(replica, now, next);
         }
+        return next != null;
     }
 
     /**

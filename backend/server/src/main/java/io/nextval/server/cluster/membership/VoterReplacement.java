@@ -16,9 +16,8 @@ import java.util.function.Predicate;
  * Gives the votes of dead nodes to live learners: a pure function that a leader consults when
  * {@link GroupLayout} has no step to take.
  *
- * <p><b>Why it is safe.</b> Each step is one Raft configuration change that promotes only learners
- * which have the log, and demotes at most one voter, which is dead. So the number of live voters
- * only rises, and rises at least as much as the quorum does.
+ * <p><b>Why it is safe.</b> Each step changes one voter. It promotes a learner that has the log, or
+ * demotes a dead voter from an even number. Neither reduces the failures that the group tolerates.
  *
  * <p><b>Why it does not flap.</b> The dead node stays in the group as a learner, and in the layout.
  * {@link GroupLayout} takes the substitute's vote away only to give it to a node of the layout that
@@ -51,38 +50,38 @@ final class VoterReplacement {
 
     /** The next change of a settled group; null if none is needed or possible. */
     @Nullable GroupPeers next(GroupPeers now) {
-        GroupPeers filled = fill(now);
-        if (filled != null) {
-            return filled;
+        boolean odd = now.voters().size() % 2 == 1;
+        String filler = waitsInVain(now) ? best(now) : null;
+        if (filler != null && (!odd || best(now.promoted(filler)) != null)) {
+            return now.promoted(filler);
         }
-        return now.voters().stream()
-                .filter(dead)
-                .findFirst()
-                .map(voter -> promote(now.demoted(voter)))
-                .orElse(null);
+        String lost = now.voters().stream().filter(dead).findFirst().orElse(null);
+        if (lost == null) {
+            return null;
+        } else if (!odd) {
+            return now.demoted(lost);
+        }
+        String substitute = best(now.demoted(lost));
+        return substitute == null ? null : now.promoted(substitute);
     }
 
-    /** Brings a group that waits for a dead learner to the next odd number of voters. */
-    private @Nullable GroupPeers fill(GroupPeers now) {
-        boolean waitsInVain =
-                now.voters().size() < wanted.size()
-                        && wanted.stream().filter(now.learners()::contains).anyMatch(dead);
-        GroupPeers next = waitsInVain ? promote(now) : null;
-        return next != null && next.voters().size() % 2 == 0 ? promote(next) : next;
+    /** Whether the group has too few voters, and a learner that should become one is dead. */
+    private boolean waitsInVain(GroupPeers now) {
+        return now.voters().size() < wanted.size()
+                && wanted.stream().filter(now.learners()::contains).anyMatch(dead);
     }
 
     /**
-     * Promotes the best learner; null if none is ready. A node of the layout is best, because it
-     * would get the vote anyway; then one from the zone that has the fewest voters.
+     * The learner to promote; null if none is ready. A node of the layout is best, because it would
+     * get the vote anyway; then one from the zone that has the fewest voters.
      */
-    private @Nullable GroupPeers promote(GroupPeers now) {
+    private @Nullable String best(GroupPeers now) {
         return now.learners().stream()
                 .filter(zones::containsKey)
                 .filter(dead.negate().and(ready))
                 .min(
                         Comparator.comparing((String learner) -> !wanted.contains(learner))
                                 .thenComparingLong(learner -> votersInZoneOf(learner, now)))
-                .map(now::withMember)
                 .orElse(null);
     }
 

@@ -11,6 +11,7 @@ import io.nextval.server.state.memory.GroupMemory;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps the memory budget of the groups that this node leads up to date, on a thread of its own.
@@ -65,8 +65,7 @@ public final class BudgetController implements AutoCloseable {
                 .answerWith(
                         PeerStatusExchange.WHICH_HEAP, () -> Long.toString(localPlan.heapBytes()));
         thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("memory-budget"));
-        var unused =
-                thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        Periodic.withDelay(thread, "memory budget", 0, TICK_MILLIS, this::tick);
     }
 
     private void tick() {

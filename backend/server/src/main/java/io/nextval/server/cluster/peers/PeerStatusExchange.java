@@ -36,8 +36,17 @@ public final class PeerStatusExchange implements AutoCloseable {
     /** Requests the heap size, in bytes, on which a node bases its limits. */
     public static final String WHICH_HEAP = "which heap do you have";
 
+    /** Requests the evidence with which replicas are compared. */
+    public static final String REPLICA_EVIDENCE = "replica-evidence";
+
     private static final Set<String> QUESTIONS =
-            Set.of(HOW_ARE_YOU, WHAT_HAPPENED, WHICH_HEAP, WHICH_LEADS, DEFAULT_VOTERS);
+            Set.of(
+                    HOW_ARE_YOU,
+                    WHAT_HAPPENED,
+                    WHICH_HEAP,
+                    WHICH_LEADS,
+                    DEFAULT_VOTERS,
+                    REPLICA_EVIDENCE);
     private static final long IDLE_SECONDS = 30;
 
     private final Supplier<Map<String, HostPort>> nodes;

@@ -12,6 +12,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.TaskCommands;
 import io.nextval.server.state.view.TaskInfo;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 import io.nextval.wire.SlotRun;
 
 import org.slf4j.Logger;
@@ -56,9 +57,8 @@ public final class TwoPhaseCommitCoordinator implements AutoCloseable {
         this.catalog = replicas.get(GroupState.CATALOG_GROUP);
         this.thread =
                 Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("two-phase-commit"));
-        var unused =
-                thread.scheduleWithFixedDelay(
-                        this::runSteps, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        Periodic.withDelay(
+                thread, "cross-group transactions", PERIOD_MILLIS, PERIOD_MILLIS, this::runSteps);
     }
 
     /**

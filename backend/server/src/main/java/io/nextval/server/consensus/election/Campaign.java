@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.election;
 
+import io.nextval.server.consensus.internals.RatisInternals;
+
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -14,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -90,7 +91,7 @@ final class Campaign {
                     RatisInternals.becomeCandidate(member, latestTerm);
                 }
             }
-        } catch (IOException e) {
+        } catch (IllegalStateException e) {
             LOG.debug("{}: cannot start an election although {}", group, reason, e);
         }
     }

@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.election;
 
+import io.nextval.server.consensus.transport.RaftTiming;
+
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
  */
 public final class CheckQuorum {
     private static final Logger LOG = LoggerFactory.getLogger(CheckQuorum.class);
-    private static final long SILENCE_MILLIS = 2_000;
+    private static final long SILENCE_MILLIS = RaftTiming.millis(2_000);
 
     private final RaftServer server;
     private final StepDown stepDown;
@@ -64,13 +66,18 @@ public final class CheckQuorum {
             }
             RoleInfoProto role = member.getInfo().getRoleInfoProto();
             Collection<RaftPeer> voters = member.getRaftConf().getCurrentPeers();
-            Set<String> silent =
+            Set<String> heard =
                     role.getLeaderInfo().getFollowerInfoList().stream()
-                            .filter(f -> f.getLastRpcElapsedTimeMs() >= SILENCE_MILLIS)
+                            .filter(f -> f.getLastRpcElapsedTimeMs() < SILENCE_MILLIS)
                             .map(CheckQuorum::id)
                             .collect(Collectors.toSet());
             long responding =
-                    voters.stream().filter(v -> !silent.contains(v.getId().toString())).count();
+                    voters.stream()
+                            .filter(
+                                    v ->
+                                            v.getId().equals(member.getId())
+                                                    || heard.contains(v.getId().toString()))
+                            .count();
             return role.getRoleElapsedTimeMs() >= SILENCE_MILLIS && responding * 2 <= voters.size();
         } catch (IOException e) {
             LOG.debug("{}: the group is closing", group, e);

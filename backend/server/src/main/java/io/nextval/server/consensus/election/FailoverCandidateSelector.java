@@ -3,6 +3,7 @@ package io.nextval.server.consensus.election;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.consensus.transport.PeerReply;
+import io.nextval.server.consensus.transport.RaftTiming;
 
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -46,7 +47,7 @@ public final class FailoverCandidateSelector {
     private static final long ANSWERS_COUNT_MILLIS = 60;
 
     /** Long enough for the first candidate's election. */
-    private static final long RETRY_MILLIS = 300;
+    private static final long RETRY_MILLIS = RaftTiming.millis(300);
 
     private static final int ROUNDS = 3;
 
@@ -124,7 +125,7 @@ public final class FailoverCandidateSelector {
                             () -> leaderExited(group, leader, loop, rounds - 1),
                             RETRY_MILLIS,
                             TimeUnit.MILLISECONDS);
-        } catch (IOException e) {
+        } catch (IOException | IllegalStateException e) {
             LOG.debug("{}: the group is closing", group, e);
         }
     }

@@ -1,8 +1,10 @@
 package io.nextval.server.consensus.election;
 
+import io.nextval.server.consensus.internals.RatisInternals;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.consensus.transport.PeerReply;
+import io.nextval.server.consensus.transport.RaftTiming;
 
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -53,7 +55,7 @@ public final class LeaderSilenceDetector {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSilenceDetector.class);
 
     /** The period at which {@link #tick} must be called. */
-    public static final long TICK_MILLIS = 100;
+    public static final long TICK_MILLIS = RaftTiming.millis(100);
 
     /**
      * Just over two seconds; earlier, the other voters would refuse. Heartbeats arrive every 250
@@ -156,7 +158,7 @@ public final class LeaderSilenceDetector {
      * SplitVoteGuard} may keep preferring a candidate that cannot win. A pre-vote is not binding,
      * so this cannot affect safety. Thread-safe.
      */
-    public static RequestVoteReplyProto grant(
+    static RequestVoteReplyProto grant(
             RaftServer.Division member,
             RequestVoteRequestProto question,
             RequestVoteReplyProto answer) {
@@ -255,7 +257,7 @@ public final class LeaderSilenceDetector {
             this.term = silence.term;
         }
 
-        void ask() throws IOException {
+        void ask() {
             TermIndex last = RatisInternals.lastEntry(member);
             silence.askedWith = last;
             for (RaftPeer voter : voters) {

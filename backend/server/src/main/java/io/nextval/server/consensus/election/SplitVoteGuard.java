@@ -1,5 +1,7 @@
 package io.nextval.server.consensus.election;
 
+import io.nextval.server.consensus.transport.RaftTiming;
+
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -20,9 +22,9 @@ import java.util.concurrent.TimeUnit;
  * newest log or, among equals, the first in the group's order. Only pre-votes are changed, which
  * are not binding; real votes never are.
  */
-public final class SplitVoteGuard {
+final class SplitVoteGuard {
     /** How long a grant is remembered; longer than an election takes. */
-    private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(RaftTiming.millis(500));
 
     private final Map<RaftGroupId, Grant> grants = new HashMap<>();
 
@@ -34,7 +36,7 @@ public final class SplitVoteGuard {
     /**
      * Returns Ratis' reply, turned into a refusal if it grants a pre-vote to a lesser candidate.
      */
-    public RequestVoteReplyProto answer(
+    RequestVoteReplyProto answer(
             RaftServer.Division member,
             RequestVoteRequestProto request,
             RequestVoteReplyProto answer) {

@@ -2,10 +2,10 @@ package io.nextval.server.consensus.election;
 
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
+import io.nextval.server.consensus.transport.RaftTiming;
 
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.protocol.TermIndex;
 
 import java.io.IOException;
@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * A candidate's request to one voter. Ratis sends each on a thread of its own, which blocks.
@@ -30,16 +31,19 @@ import java.util.concurrent.TimeoutException;
  */
 public final class VoteRequest {
     private static final long POLL_MILLIS = 20;
-    private static final long REPEAT_MILLIS = 200;
+    private static final long REPEAT_MILLIS = RaftTiming.millis(200);
 
     /** Enough to fill the longest election timeout. */
     private static final int REPEATS_MAX = 15;
 
-    private final DivisionInfo candidate;
+    private final BooleanSupplier campaigning;
     private final RequestVoteRequestProto request;
 
-    public VoteRequest(DivisionInfo candidate, RequestVoteRequestProto request) {
-        this.candidate = candidate;
+    /**
+     * @param campaigning false once the candidacy ends
+     */
+    public VoteRequest(BooleanSupplier campaigning, RequestVoteRequestProto request) {
+        this.campaigning = campaigning;
         this.request = request;
     }
 
@@ -93,7 +97,7 @@ public final class VoteRequest {
             try {
                 return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                if (!candidate.isCandidate() || !candidate.isAlive()) {
+                if (!campaigning.getAsBoolean()) {
                     throw new IOException("this node is not a candidate any more", e);
                 }
             } catch (ExecutionException e) {

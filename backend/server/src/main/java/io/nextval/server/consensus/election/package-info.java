@@ -15,9 +15,9 @@
  * </ul>
  *
  * <p>These rules change only pre-votes and the timing of elections, so they cannot affect safety.
- * Two others concern real votes, and can: {@code RoleChangeVotes} must keep Raft's checks of term
- * and log, and {@code VoteRequest} counts voters with an empty log, which relies on the startup
- * check for a lost disk.
+ * Three classes concern real votes, and can: {@code Votes} decides them, {@code Candidacies} keeps
+ * them from racing with this node's own election, and {@code VoteRequest} counts voters with an
+ * empty log. {@code docs/decisions/raft.md} has the arguments.
  */
 @NullMarked
 package io.nextval.server.consensus.election;

@@ -31,18 +31,6 @@ public record GroupPeers(List<String> voters, List<String> learners, boolean set
                 settled);
     }
 
-    /**
-     * Those that vote; one that is just given its vote does not count before a majority agreed to
-     * it.
-     */
-    static List<String> voters(RaftServer.Division division) {
-        RaftConfiguration in = division.getRaftConf();
-        List<String> before = ids(in.getPreviousPeers(RaftPeerRole.FOLLOWER));
-        return ids(in.getCurrentPeers(RaftPeerRole.FOLLOWER)).stream()
-                .filter(peer -> before.isEmpty() || before.contains(peer))
-                .toList();
-    }
-
     private static List<String> ids(Collection<RaftPeer> peers) {
         return peers.stream().map(peer -> peer.getId().toString()).sorted().toList();
     }
@@ -57,8 +45,8 @@ public record GroupPeers(List<String> voters, List<String> learners, boolean set
         return new GroupPeers(voters, with(learners, peer), false);
     }
 
-    /** With a vote for one that learned, or is new. */
-    public GroupPeers withMember(String peer) {
+    /** With a vote for this learner. */
+    public GroupPeers promoted(String peer) {
         return new GroupPeers(with(voters, peer), without(learners, peer), false);
     }
 

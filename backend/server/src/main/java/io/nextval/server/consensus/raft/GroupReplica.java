@@ -352,8 +352,7 @@ public final class GroupReplica implements AutoCloseable {
 
     /** The sorted node ids of the voters; empty until the group exists here. */
     public List<String> members() {
-        RaftServer.Division d = division;
-        return d == null ? List.of() : nodes(GroupPeers.voters(d));
+        return nodes(peers().voters());
     }
 
     /** The sorted node ids of the learners. */
@@ -425,11 +424,6 @@ public final class GroupReplica implements AutoCloseable {
         return machine;
     }
 
-    /** Called before the group is closed temporarily, see {@link RaftNode#reopen}. */
-    void unbind() {
-        division = null;
-    }
-
     void bind(RaftServer.Division opened) {
         division = opened;
         followIfOvertaken();
@@ -471,28 +465,7 @@ public final class GroupReplica implements AutoCloseable {
             return true;
         }
         LifeCycle.State s = d.getInfo().getLifeCycleState();
-        boolean ended = s == LifeCycle.State.EXCEPTION || s.isClosingOrClosed();
-        // Check the division last: a thread that reopens the group unbinds it first.
-        return !ended || demoted() || !d.equals(division);
-    }
-
-    /**
-     * True if this node is no longer a voter, but Ratis still runs it as one or has closed the
-     * group: see {@link RaftNode#reopen}.
-     */
-    public boolean demoted() {
-        RaftServer.Division d = division;
-        if (d == null || d.getInfo().isLeader()) {
-            return false;
-        }
-        GroupPeers now = peers();
-        String self = d.getId().toString();
-        boolean ended = d.getInfo().getLifeCycleState().isClosingOrClosed();
-        return !now.voters().contains(self)
-                && (ended
-                        || (now.settled()
-                                && now.learners().contains(self)
-                                && !d.getInfo().isListener()));
+        return s != LifeCycle.State.EXCEPTION && !s.isClosingOrClosed();
     }
 
     void attach(GroupStateMachine opened) {

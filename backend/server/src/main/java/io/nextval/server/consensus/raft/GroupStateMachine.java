@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -88,6 +89,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
             };
 
     private final SnapshotFiles snapshots = new SnapshotFiles();
+    private final SegmentNames segmentNames = new SegmentNames();
     private final AtomicBoolean saving = new AtomicBoolean();
     private final AtomicBoolean ordered = new AtomicBoolean();
     private final int group;
@@ -99,10 +101,14 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     private final ReentrantLock changing = new ReentrantLock();
 
     private final LogTimes times;
+    private final StateDigests digests;
     private @Nullable RaftGroupMemberId id;
     private final ExhaustionWarnings exhaustionWarnings = new ExhaustionWarnings(System::nanoTime);
 
     private volatile GroupState state;
+
+    /** The log's worker thread only. */
+    private @Nullable RaftLog log;
 
     /**
      * The last entry in the newest snapshot on the disk. It only grows: an installed one can
@@ -143,6 +149,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         this.group = group;
         this.replica = replica;
         this.saver = saver;
+        this.digests = new StateDigests(saver);
         this.fatal = fatal;
         this.times = replica.times();
         this.state = GroupState.empty(group);
@@ -194,7 +201,10 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     public CompletableFuture<Void> flush(long index) {
         times.syncing(index);
         try {
-            SegmentNames.sync(snapshots.logDirectory());
+            if (log == null) {
+                log = getServer().join().getDivision(getGroupId()).getRaftLog();
+            }
+            segmentNames.sync(log, snapshots.logDirectory());
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -285,7 +295,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         ByteString data = entry.getStateMachineLogEntry().getLogData();
         try {
             batch = BatchCodec.decode(data.asReadOnlyByteBuffer());
-            answers = apply(batch);
+            answers = apply(entry, batch);
         } catch (CommandFormatException e) {
             stop(entry, e, "; start this node with the newer version that wrote it");
             throw e;
@@ -294,7 +304,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
             stop(entry, e, "");
             throw e;
         }
-        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+
         replica.applied(batch, state);
         unsavedLength += data.size() / LOG_BYTES_FOR_AN_ENTRY;
         if (unsaved(entry.getIndex()) >= saveAfterEntries
@@ -327,10 +337,30 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         replica.meters().commits().add(now - entry.handedOver());
     }
 
-    private List<Answer> apply(Batch batch) {
+    private List<Answer> apply(LogEntryProto entry, Batch batch) {
         changing.lock();
         try {
-            return state.apply(batch);
+            long logTimeBefore = state.logTimeMillis();
+            List<Answer> answers = state.apply(batch);
+            updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+            digests.applied(entry.getIndex(), state, logTimeBefore);
+            return answers;
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    /** The latest hashes of the state, by log index. */
+    Map<Long, String> digests() {
+        return digests.latest();
+    }
+
+    /** See {@link StateDigests#poll}. */
+    void pollDigests() {
+        changing.lock();
+        try {
+            TermIndex at = getLastAppliedTermIndex();
+            digests.poll(at == null ? RaftLog.INVALID_LOG_INDEX : at.getIndex(), state);
         } finally {
             changing.unlock();
         }

@@ -2,8 +2,10 @@ package io.nextval.server.consensus.raft;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.internals.MonotonicTimeouts;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.consensus.transport.WrongNode;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.DaemonThreads;
 
@@ -15,7 +17,6 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
@@ -31,18 +32,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -69,8 +67,7 @@ public final class RaftNode implements AutoCloseable {
     private final RaftServer server;
     private final ServerTls tls;
     private final Consumer<StartupException> fatal;
-    private final ReentrantLock reopening = new ReentrantLock();
-    private volatile boolean closed;
+    private final ConfigurationChanges changes = new ConfigurationChanges(this::peers);
 
     /**
      * Opens the storage in {@code directory}, recovering every group found there, and starts to
@@ -180,7 +177,10 @@ public final class RaftNode implements AutoCloseable {
                 }
             }
             boolean joined = PeerIds.hasJoined(id);
-            InitialPeers.write(directory, joined ? peers(List.of(id)) : peers(), joined);
+            // A node that joined later was never one of the first voters.
+            List<String> founders =
+                    addresses.keySet().stream().filter(peer -> !PeerIds.hasJoined(peer)).toList();
+            InitialPeers.write(directory, peers(joined ? List.of(id) : founders), joined);
             opened =
                     RaftServer.newBuilder()
                             .setServerId(RaftPeerId.valueOf(id))
@@ -262,7 +262,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Creates a group in this node's storage, with all nodes as members. */
     public void create(GroupReplica replica) throws IOException {
-        add(replica, RaftGroup.valueOf(replica.groupId(), peers()), true);
+        add(replica, RaftGroup.valueOf(replica.groupId(), peers()));
     }
 
     /**
@@ -272,14 +272,14 @@ public final class RaftNode implements AutoCloseable {
     public void createToLearn(GroupReplica replica) throws IOException {
         RaftPeer self =
                 RaftPeer.newBuilder(server.getPeer()).setStartupRole(RaftPeerRole.LISTENER).build();
-        add(replica, RaftGroup.valueOf(replica.groupId(), self), true);
+        add(replica, RaftGroup.valueOf(replica.groupId(), self));
     }
 
     /** Creates the next group of a running cluster. This node learns in it unless it is a voter. */
     public void createAdded(UUID clusterId, int group, List<String> voters) throws IOException {
         GroupReplica replica = newReplica(clusterId, group);
         if (!exists(replica) && voters.contains(server.getId().toString())) {
-            add(replica, RaftGroup.valueOf(replica.groupId(), peers(voters)), true);
+            add(replica, RaftGroup.valueOf(replica.groupId(), peers(voters)));
         } else if (!exists(replica)) {
             createToLearn(replica);
         }
@@ -294,11 +294,11 @@ public final class RaftNode implements AutoCloseable {
         return wanted == 0 ? replicas.size() - 1 : wanted;
     }
 
-    private void add(GroupReplica replica, RaftGroup group, boolean anew) throws IOException {
+    private void add(GroupReplica replica, RaftGroup group) throws IOException {
         RaftClientReply reply =
                 server.groupManagement(
                         GroupManagementRequest.newAdd(
-                                clientId, server.getId(), callIds.incrementAndGet(), group, anew));
+                                clientId, server.getId(), callIds.incrementAndGet(), group, true));
         if (!reply.isSuccess()) {
             throw new IOException("group " + replica.group() + ": " + reply.getException());
         }
@@ -307,108 +307,16 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Closes a group and opens it again, when it is to learn where it voted before: Ratis would go
-     * on as a member, and end the group at the next election. If that fails, the node stops: it
-     * would otherwise run without this replica, unnoticed.
-     */
-    public void reopen(GroupReplica replica) throws InterruptedException {
-        reopening.lock();
-        try {
-            closeAndOpen(replica);
-        } finally {
-            reopening.unlock();
-        }
-    }
-
-    /** The last entry that this node has of a group; waits while a group is being reopened. */
-    public LogEnd logEnd(GroupReplica replica) {
-        reopening.lock();
-        try {
-            return LogEnd.own(replica);
-        } finally {
-            reopening.unlock();
-        }
-    }
-
-    private void closeAndOpen(GroupReplica replica) throws InterruptedException {
-        RaftServer.Division before = replica.division();
-        if (before == null) {
-            return;
-        }
-        PeerRpcType.refuseEntries(server, replica.groupId());
-        replica.unbind();
-        try {
-            remove(replica);
-            // The close begins a snapshot, whose files the next opening would delete or misread.
-            saver().submit(() -> {}).get();
-            add(replica, groupOf(before), false);
-        } catch (IOException | ExecutionException | RuntimeException e) {
-            if (!closed && !Thread.currentThread().isInterrupted()) {
-                fatal.accept(
-                        new StartupException(
-                                StartupException.EXIT_DATA,
-                                "group "
-                                        + replica.group()
-                                        + " cannot be reopened as a learner ("
-                                        + rootMessage(e)
-                                        + "); check the disk, then restart this node",
-                                e));
-            }
-        }
-    }
-
-    /** Ratis' own answer has a peer twice while its role changes, which Ratis then refuses. */
-    private static RaftGroup groupOf(RaftServer.Division division) {
-        Map<RaftPeerId, RaftPeer> peers = new LinkedHashMap<>();
-        for (RaftPeerRole role : List.of(RaftPeerRole.LISTENER, RaftPeerRole.FOLLOWER)) {
-            division.getRaftConf()
-                    .getAllPeers(role)
-                    .forEach(peer -> peers.putIfAbsent(peer.getId(), peer));
-        }
-        return RaftGroup.valueOf(division.getMemberId().getGroupId(), peers.values());
-    }
-
-    private void remove(GroupReplica replica) throws IOException {
-        RaftClientReply reply =
-                server.groupManagement(
-                        GroupManagementRequest.newRemove(
-                                clientId,
-                                server.getId(),
-                                callIds.incrementAndGet(),
-                                replica.groupId(),
-                                false,
-                                false));
-        if (!reply.isSuccess()) {
-            throw new IOException("group " + replica.group() + ": " + reply.getException());
-        }
-    }
-
-    /**
-     * Changes who is in a group that this node leads, if it is as {@code before} still. Blocks
-     * until a majority has it, or it is known to fail.
+     * Changes the configuration of a group that this node leads, if it is still {@code before}.
+     * Blocks until the change is committed.
      *
-     * @param after by the names of {@link PeerIds}; at most one member more or less, or another
-     * @throws IOException if it was not done, or if that is not known
+     * @param after differs only in its learners, or in the role of one node other than this one
+     * @throws IOException if the change failed, or its outcome is unknown
+     * @throws IllegalArgumentException if the change would not be safe
      */
     public void change(GroupReplica replica, GroupPeers before, GroupPeers after)
             throws IOException {
-        RaftClientReply reply =
-                server.setConfiguration(
-                        new SetConfigurationRequest(
-                                clientId,
-                                server.getId(),
-                                replica.groupId(),
-                                callIds.incrementAndGet(),
-                                SetConfigurationRequest.Arguments.newBuilder()
-                                        .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                                        .setServersInCurrentConf(peers(before.voters()))
-                                        .setListenersInCurrentConf(peers(before.learners()))
-                                        .setServersInNewConf(peers(after.voters()))
-                                        .setListenersInNewConf(peers(after.learners()))
-                                        .build()));
-        if (!reply.isSuccess()) {
-            throw new IOException("group " + replica.group() + ": " + reply.getException());
-        }
+        changes.change(server.getDivision(replica.groupId()), before, after);
     }
 
     private List<RaftPeer> peers(List<String> ids) {
@@ -526,9 +434,9 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /** The one thread that writes the snapshots of all groups. */
-    ExecutorService saver() {
-        return saver;
+    /** The peers at whose address another node has answered recently. Never blocks. */
+    public List<WrongNode> wrongNodes() {
+        return PeerRpcType.wrongNodes(server);
     }
 
     /** Number of a group that Ratis gave up, or -1 if all are well. */
@@ -578,7 +486,6 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void close(@Nullable RaftServer opened) {
-        closed = true;
         replicas.forEach(GroupReplica::close);
         try {
             if (opened != null) {

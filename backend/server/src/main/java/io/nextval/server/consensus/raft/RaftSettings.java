@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.replication.PeerRpcType;
+import io.nextval.server.consensus.transport.RaftTiming;
 
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -59,16 +60,16 @@ final class RaftSettings {
      * peers.
      */
     static void firstElection(RaftProperties p, boolean single) {
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(single ? 20 : 600));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, millis(single ? 10 : 200));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, scaled(single ? 20 : 600));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, scaled(single ? 10 : 200));
     }
 
     private static void elections(RaftProperties p, boolean single) {
-        RaftServerConfigKeys.Rpc.setTimeoutMin(p, millis(2_000));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(p, millis(3_000));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(p, scaled(2_000));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(p, scaled(3_000));
         firstElection(p, single);
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(2_000));
-        RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(p, true);
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, scaled(2_000));
+
         RaftServerConfigKeys.setCloseThreshold(p, TimeDuration.ONE_DAY);
         RaftServerConfigKeys.RetryCache.setExpiryTime(p, millis(5_000));
     }
@@ -109,6 +110,10 @@ final class RaftSettings {
         RaftServerConfigKeys.ThreadPool.setServerSize(p, 4);
         RaftServerConfigKeys.ThreadPool.setClientCached(p, false);
         RaftServerConfigKeys.ThreadPool.setClientSize(p, 4);
+    }
+
+    private static TimeDuration scaled(long millis) {
+        return millis(RaftTiming.millis(millis));
     }
 
     private static TimeDuration millis(long n) {

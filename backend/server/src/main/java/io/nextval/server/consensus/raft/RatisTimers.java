@@ -19,9 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * What Ratis counts and times in this process. Of all that, only when entries are on the disk and
- * when they are committed is kept, for {@link LogTimes}, and when a segment is created, for {@link
- * SegmentNames}. Ratis finds this class as a service, and calls it from all its threads, many times
- * for each entry.
+ * when they are committed is kept, for {@link LogTimes}. Ratis finds this class as a service, and
+ * calls it from all its threads, many times for each entry.
  */
 public final class RatisTimers extends MetricRegistries {
     /** Ratis' names of the registry of a log, and of a timer and a counter in it. */
@@ -64,10 +63,6 @@ public final class RatisTimers extends MetricRegistries {
     private record Registry(MetricRegistryInfo info) implements RatisMetricRegistry {
         @Override
         public Timekeeper timer(String name) {
-            Timekeeper hook = SegmentNames.timer(name);
-            if (hook != null) {
-                return hook;
-            }
             return name.equals(SYNC) && ofLog() ? this::timeSync : IGNORED;
         }
 

@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.replication;
 
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -14,30 +15,42 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Makes a leader's appenders, one for each follower. Any thread.
  *
- * <p>While a node's role changes, the joint configuration has it as a voter in one half and as a
- * learner in the other. A leader that Ratis 3.3.0 starts then asks for two appenders for that node,
- * and fails because their followers are the same: the group would never have a leader again. Ratis
- * counts the acknowledgements of the second, so the first is a placeholder under another name.
- * Ratis drops it when the change completes, as it is in no configuration.
+ * <p>Ratis asks for them just before a new leader's first entry, while it holds the replica's
+ * monitor. That is when a joint configuration which an earlier release left in the log is made safe
+ * ({@link VoterEntries#leaveJointConfiguration}).
+ *
+ * <p>Such a configuration has a node as a voter in one half and as a learner in the other. Ratis
+ * then asks for two appenders for that node, and fails because their followers are the same: the
+ * group would never have a leader again. Ratis counts the acknowledgements of the second, so the
+ * first is a placeholder under another name.
  */
 final class Appenders {
-    /** The followers for which each leader has asked. Guarded by this. */
-    private final Map<LeaderState, Set<RaftPeerId>> asked = new WeakHashMap<>();
+    /** For each leader, the nodes that will be asked for twice. Guarded by this. */
+    private final Map<LeaderState, Set<RaftPeerId>> inBothRoles = new WeakHashMap<>();
 
     synchronized LogAppender create(
-            RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        RaftPeerId id = follower.getId();
-        boolean first = asked.computeIfAbsent(state, leader -> new HashSet<>()).add(id);
-        RaftConfiguration members = server.getRaftConf();
-        return first
-                        && members.getPeer(id, RaftPeerRole.FOLLOWER) != null
-                        && members.getPeer(id, RaftPeerRole.LISTENER) != null
-                ? new Placeholder(server, state, follower)
-                : new PipelinedAppender(server, state, follower);
+            RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
+        Set<RaftPeerId> twice = inBothRoles.get(state);
+        if (twice == null) {
+            twice = inBothRoles(leader.getRaftConf());
+            inBothRoles.put(state, twice);
+            VoterEntries.leaveJointConfiguration(leader);
+        }
+        return twice.remove(follower.getId())
+                ? new Placeholder(leader, state, follower)
+                : new PipelinedAppender(leader, state, follower);
+    }
+
+    private static Set<RaftPeerId> inBothRoles(RaftConfiguration configuration) {
+        return configuration.getAllPeers(RaftPeerRole.LISTENER).stream()
+                .map(RaftPeer::getId)
+                .filter(id -> configuration.getPeer(id, RaftPeerRole.FOLLOWER) != null)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static final class Placeholder extends LogAppenderBase {

@@ -2,7 +2,7 @@ package io.nextval.server.consensus.replication;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.election.LeaderSilenceDetector;
+import io.nextval.server.threads.Periodic;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -40,7 +39,7 @@ public final class DiskWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
 
     private static final String PROBE_FILE = "disk-probe";
-    private static final long TICK_MILLIS = LeaderSilenceDetector.TICK_MILLIS;
+    private static final long TICK_MILLIS = 100;
     private static final int FSYNC_TICKS_MAX = 15;
     private static final int FAST_FSYNC_TICKS_MAX = 4;
     private static final int LOG_TICKS_MAX = 35;
@@ -108,9 +107,7 @@ public final class DiskWatch {
     }
 
     void start() {
-        var unused =
-                threads.scheduleWithFixedDelay(
-                        this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        Periodic.withDelay(threads, "disk watch", TICK_MILLIS, TICK_MILLIS, this::tick);
     }
 
     /**

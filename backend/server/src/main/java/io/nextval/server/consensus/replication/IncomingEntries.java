@@ -1,9 +1,9 @@
 package io.nextval.server.consensus.replication;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
-import io.nextval.server.consensus.election.LearnerTimer;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -13,10 +13,12 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.util.JavaUtils;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -48,12 +50,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p><b>Threads.</b> A follower takes entries of its leader on the event loop, without a hand-over.
  * A request that may wait, and those for the same group that come meanwhile, are handed over by
- * another thread, in their order. There are four kinds. The promotion of a learner waits for its
- * timer ({@link LearnerTimer}). A vote or a snapshot may hold the group's lock during an fsync. A
- * new term is made durable first, and a member that stands for election waits for the end of that,
- * for which it may need answers that come over this very loop. And while a follower catches up,
- * Ratis' queue to the disk fills, which has room for 4,096 entries and makes whoever brings more
- * wait.
+ * another thread, in their order. There are three kinds. A vote or a snapshot may hold the group's
+ * lock during an fsync. A new term is made durable first, and a member that stands for election
+ * waits for the end of that, for which it may need answers that come over this very loop. And while
+ * a follower catches up, Ratis' queue to the disk fills, which has room for 4,096 entries and makes
+ * whoever brings more wait.
  */
 public final class IncomingEntries {
     private static final CompletableFuture<AppendEntriesReplyProto> NOTHING =
@@ -70,6 +71,8 @@ public final class IncomingEntries {
     private final Executor waiting;
     private final LeaderSilenceDetector leaders;
     private final DiskWatch disk;
+    private final Candidacies candidacies;
+    private final Witness witness;
     private final Map<RaftGroupId, Intake> intakes = new HashMap<>();
 
     /**
@@ -86,11 +89,18 @@ public final class IncomingEntries {
      * @param leaders told of each request
      */
     public IncomingEntries(
-            RaftServer server, Executor waiting, LeaderSilenceDetector leaders, DiskWatch disk) {
+            RaftServer server,
+            Executor waiting,
+            LeaderSilenceDetector leaders,
+            DiskWatch disk,
+            Candidacies candidacies,
+            Witness witness) {
         this.server = server;
         this.waiting = waiting;
         this.leaders = leaders;
         this.disk = disk;
+        this.candidacies = candidacies;
+        this.witness = witness;
     }
 
     /** Whether a group takes entries; any thread. */
@@ -101,11 +111,6 @@ public final class IncomingEntries {
     /** Lets a group take entries from here on; any thread. */
     void begin(RaftGroupId group) {
         ready.add(group);
-    }
-
-    /** A group takes no entries or snapshots any more. Blocks while a chunk is being installed. */
-    synchronized void end(RaftGroupId group) {
-        ready.remove(group);
     }
 
     /** No group takes entries any more; any thread. */
@@ -125,6 +130,10 @@ public final class IncomingEntries {
                     RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
             RaftServer.Division member = server.getDivision(group);
             leaders.heard(group);
+            witness.leads(
+                    group,
+                    request.getLeaderTerm(),
+                    RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
             if (disk.stalled()) {
                 return refuseSlowly(DiskWatch.refusal());
             }
@@ -157,12 +166,15 @@ public final class IncomingEntries {
         return intake.lockHolders::decrementAndGet;
     }
 
-    /** A snapshot took the place of the group's log; what was still to be written never will be. */
+    /**
+     * A snapshot has replaced the group's log. Ratis discards the queued writes without completing
+     * their futures, so their requests fail here; otherwise all later ones would wait for them.
+     */
     void logReplaced(RaftGroupId group) {
         Intake intake = intakes.get(group);
         if (intake != null) {
-            intake.written = NOTHING;
-            intake.unwritten = new AtomicInteger();
+            IOException replaced = new IOException("a snapshot has replaced the log");
+            intake.unanswered.forEach(answer -> answer.completeExceptionally(replaced));
         }
     }
 
@@ -175,7 +187,10 @@ public final class IncomingEntries {
         private CompletableFuture<?> written = NOTHING;
 
         /** Entries on their way to the disk. */
-        private AtomicInteger unwritten = new AtomicInteger();
+        private final AtomicInteger unwritten = new AtomicInteger();
+
+        /** Ratis' answers to the latest requests with entries, oldest first. */
+        private final Deque<CompletableFuture<?>> unanswered = new ArrayDeque<>();
 
         /** Calls on other threads that may hold the group's lock. */
         private final AtomicInteger lockHolders = new AtomicInteger();
@@ -194,22 +209,28 @@ public final class IncomingEntries {
                             && lockHolders.get() == 0
                             && durableTerm == request.getLeaderTerm()
                             && follows(member, request)
-                            && !LearnerTimer.mayPromote(member, request)
                             && (entries == 0 || unwritten.get() + entries <= UNWRITTEN_MAX);
+            CompletableFuture<AppendEntriesReplyProto> atOnce =
+                    waitsForNobody ? handOverIfFollowing(member, request) : null;
             CompletableFuture<CompletableFuture<AppendEntriesReplyProto>> handing =
-                    waitsForNobody
-                            ? CompletableFuture.completedFuture(handOver(member, request))
+                    atOnce != null
+                            ? CompletableFuture.completedFuture(atOnce)
                             : handedOver.handleAsync(
                                     (done, refused) -> handOverDurably(member, request), waiting);
             handedOver = handing;
-            CompletableFuture<AppendEntriesReplyProto> answer = handing.thenCompose(a -> a);
+            CompletableFuture<AppendEntriesReplyProto> answer =
+                    handing.thenCompose(a -> a)
+                            .thenApply(reply -> witness.inspect(member, request, reply));
             if (entries == 0) {
                 return answer.thenApply(reply -> onDisk(member, reply));
             }
-            AtomicInteger underWay = unwritten;
-            underWay.addAndGet(entries);
+            while (!unanswered.isEmpty() && unanswered.getFirst().isDone()) {
+                unanswered.removeFirst();
+            }
+            unanswered.addLast(answer);
+            unwritten.addAndGet(entries);
             CompletableFuture<?> ended =
-                    answer.handle((reply, failure) -> underWay.addAndGet(-entries));
+                    answer.handle((reply, failure) -> unwritten.addAndGet(-entries));
             CompletableFuture<Void> all = CompletableFuture.allOf(written, ended);
             written = all;
             return answer.thenCompose(
@@ -221,12 +242,22 @@ public final class IncomingEntries {
                     .exceptionallyCompose(failure -> failed(member, request, failure));
         }
 
-        /** Like {@link #handOver}, and makes the leader's term durable before any answer. */
+        /** Hands over a request of any term. Blocks. */
         private CompletableFuture<AppendEntriesReplyProto> handOverDurably(
                 RaftServer.Division member, AppendEntriesRequestProto request) {
-            if (LearnerTimer.mayPromote(member, request)) {
-                LearnerTimer.stop(member);
+            try {
+                return candidacies.asFollower(
+                        member,
+                        request.getLeaderTerm(),
+                        () -> handOverAndForceTerm(member, request));
+            } catch (IOException | RuntimeException e) {
+                return CompletableFuture.failedFuture(e);
             }
+        }
+
+        /** Like {@link #handOver}, and makes the leader's term durable before any answer. */
+        private CompletableFuture<AppendEntriesReplyProto> handOverAndForceTerm(
+                RaftServer.Division member, AppendEntriesRequestProto request) {
             CompletableFuture<AppendEntriesReplyProto> answer = handOver(member, request);
             long term = request.getLeaderTerm();
             if (term > durableTerm
@@ -281,14 +312,22 @@ public final class IncomingEntries {
                 && member.getInfo().getCurrentTerm() == request.getLeaderTerm();
     }
 
-    /** Returns after the entries are queued for the log. */
+    /** Null if the replica's term or role has just changed. */
+    private @Nullable CompletableFuture<AppendEntriesReplyProto> handOverIfFollowing(
+            RaftServer.Division member, AppendEntriesRequestProto request) {
+        synchronized (member) {
+            return follows(member, request) ? handOver(member, request) : null;
+        }
+    }
+
+    /** Returns after the entries are queued for the log. The caller holds the replica's monitor. */
     private CompletableFuture<AppendEntriesReplyProto> handOver(
             RaftServer.Division member, AppendEntriesRequestProto request) {
         try {
             if (!ready.contains(member.getMemberId().getGroupId())) {
                 throw new ServerNotReadyException(member.getMemberId() + " is starting or closing");
             }
-            return ((RaftServerAsynchronousProtocol) member).appendEntriesAsync(request);
+            return FollowerLog.append(member, request);
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -1,6 +1,6 @@
 package io.nextval.server.consensus.replication;
 
-import io.nextval.server.consensus.election.RatisInternals;
+import io.nextval.server.consensus.internals.RatisInternals;
 
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
@@ -9,7 +9,6 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -69,11 +68,7 @@ final class JoiningFollower {
 
     private void markCaughtUp() {
         synchronized (leader) {
-            try {
-                RatisInternals.markCaughtUp(follower);
-            } catch (IOException e) {
-                LOG.warn("cannot finish adding {}", follower.getName(), e);
-            }
+            RatisInternals.markCaughtUp(leader, follower);
         }
     }
 }

@@ -1,14 +1,14 @@
 package io.nextval.server.consensus.replication;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
-import io.nextval.server.consensus.election.RatisInternals;
-import io.nextval.server.consensus.election.RoleChangeVotes;
-import io.nextval.server.consensus.election.SplitVoteGuard;
+import io.nextval.server.consensus.election.Votes;
+import io.nextval.server.consensus.transport.Misaddressed;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerFrames;
 import io.nextval.server.consensus.transport.PeerPort;
@@ -17,9 +17,7 @@ import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -31,7 +29,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.RaftException;
-import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -64,7 +61,8 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
     private final FailoverCandidateSelector failover;
     private final LeaderExitDetector leaders;
     private final LeaderSilenceDetector silent;
-    private final SplitVoteGuard splitVoteGuard;
+    private final Votes votes;
+    private final IncomingSnapshots snapshots;
     private final IncomingEntries entries;
 
     public PeerRequestHandler(
@@ -76,7 +74,8 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             FailoverCandidateSelector failover,
             LeaderExitDetector leaders,
             LeaderSilenceDetector silent,
-            SplitVoteGuard splitVoteGuard,
+            Votes votes,
+            IncomingSnapshots snapshots,
             IncomingEntries entries) {
         this.server = server;
         this.port = port;
@@ -86,7 +85,8 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         this.failover = failover;
         this.leaders = leaders;
         this.silent = silent;
-        this.splitVoteGuard = splitVoteGuard;
+        this.votes = votes;
+        this.snapshots = snapshots;
         this.entries = entries;
     }
 
@@ -103,15 +103,35 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         if (call == null) {
             throw new IOException("unknown call " + kind);
         }
-        ByteBuffer message = frame.nioBuffer();
+        try {
+            handle(context, call, number, frame.nioBuffer());
+        } catch (Misaddressed e) {
+            var unused =
+                    context.writeAndFlush(PeerFrames.error(context.alloc(), number, e))
+                            .addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    /** A node that answered for another would be counted twice in a quorum. */
+    private void requireOwn(RaftRpcRequestProto header) throws Misaddressed {
+        if (!header.getReplyId().equals(server.getId().toByteString())) {
+            throw new Misaddressed(server.getId().toString());
+        }
+    }
+
+    private void handle(
+            ChannelHandlerContext context, PeerCall call, long number, ByteBuffer message)
+            throws IOException {
         switch (call) {
             case APPEND_ENTRIES -> {
                 AppendEntriesRequestProto request = AppendEntriesRequestProto.parseFrom(message);
+                requireOwn(request.getServerRequest());
                 leaders.heard(request.getServerRequest(), context.channel());
                 answer(context, call, number, take(request));
             }
             case REQUEST_VOTE -> {
                 RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(message);
+                requireOwn(request.getServerRequest());
                 if (request.getPreVote() && LeaderExitDetector.hasIds(request.getServerRequest())) {
                     failover.onPreVote(request);
                 }
@@ -126,17 +146,23 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             case INSTALL_SNAPSHOT -> {
                 InstallSnapshotRequestProto request =
                         InstallSnapshotRequestProto.parseFrom(message);
+                requireOwn(request.getServerRequest());
                 heard(request);
                 runWriting(
                         context,
                         call,
                         number,
                         request.getServerRequest(),
-                        () -> install(request, context.executor()));
+                        () ->
+                                snapshots.install(
+                                        division(request.getServerRequest()),
+                                        request,
+                                        context.executor()));
             }
             case START_LEADER_ELECTION -> {
                 StartLeaderElectionRequestProto request =
                         StartLeaderElectionRequestProto.parseFrom(message);
+                requireOwn(request.getServerRequest());
                 runWriting(
                         context,
                         call,
@@ -146,10 +172,12 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
             }
             case CLIENT_REQUEST -> {
                 RaftClientRequestProto request = RaftClientRequestProto.parseFrom(message);
+                requireOwn(request.getRpcRequest());
                 answer(context, call, number, forwarded(request));
             }
             case GROUP_LIST -> {
                 GroupListRequestProto request = GroupListRequestProto.parseFrom(message);
+                requireOwn(request.getRpcRequest());
                 run(
                         context,
                         call,
@@ -244,54 +272,17 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
     private RequestVoteReplyProto vote(
             RequestVoteRequestProto request, boolean leaderSilent, Executor loop)
             throws IOException {
-        RaftGroupId group =
-                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-        RequestVoteReplyProto reply =
-                RoleChangeVotes.answer(server.getDivision(group), request, leaderSilent);
-        if (reply == null) {
-            reply =
-                    splitVoteGuard.answer(
-                            server.getDivision(group), request, server.requestVote(request));
-        }
-        if (leaderSilent) {
-            reply = LeaderSilenceDetector.grant(server.getDivision(group), request, reply);
-        }
+        RaftServer.Division member = division(request.getServerRequest());
+        RequestVoteReplyProto reply = votes.answer(member, request, leaderSilent);
         DurableVotes.force(server, request, disk);
         if (reply.getServerReply().getSuccess()) {
-            loop.execute(() -> silent.agreed(group, request));
+            loop.execute(() -> silent.agreed(member.getMemberId().getGroupId(), request));
         }
         return reply;
     }
 
-    /** A blocking thread; the loop learns of it before it can see the leader's next entries. */
-    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto request, Executor loop)
-            throws IOException {
-        RaftGroupId group =
-                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-        // Ratis writes part of a snapshot outside its own lock, and accepts one even while it opens
-        // the group. This lock also keeps the group from being reopened meanwhile.
-        synchronized (entries) {
-            if (!entries.ready(group)) {
-                throw new ServerNotReadyException("group " + group + " is starting or closing");
-            }
-            RaftServer.Division member = server.getDivision(group);
-            if (KnownSnapshots.knows(member, request)) {
-                return KnownSnapshots.answer(member, request);
-            }
-            // When Ratis finishes loading a snapshot, it clears the flag that asks for a reload.
-            // It would never load one that was installed meanwhile, and apply nothing more.
-            if (RatisInternals.isLoadingSnapshot(member)) {
-                throw new ServerNotReadyException(
-                        "group " + group + " is still loading the previous snapshot");
-            }
-            InstallSnapshotReplyProto reply = ReceivedConfiguration.install(member, request);
-            if (reply.getResult() == InstallSnapshotResult.SUCCESS
-                    && request.getSnapshotChunk().getDone()) {
-                loop.execute(() -> entries.logReplaced(group));
-                DurableVotes.forceTerm(member, request.getLeaderTerm(), disk);
-            }
-            return reply;
-        }
+    private RaftServer.Division division(RaftRpcRequestProto header) throws IOException {
+        return server.getDivision(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
     }
 
     private void run(
@@ -307,6 +298,9 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
                         try {
                             reply.complete(work.run());
                         } catch (IOException | RuntimeException e) {
+                            reply.completeExceptionally(e);
+                        } catch (Error e) {
+                            LOG.error("a peer's call failed", e);
                             reply.completeExceptionally(e);
                         }
                     });

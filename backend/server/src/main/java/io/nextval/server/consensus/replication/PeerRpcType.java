@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.replication;
 
 import io.nextval.server.consensus.transport.PeerPort;
+import io.nextval.server.consensus.transport.WrongNode;
 import io.nextval.server.security.tls.ServerTls;
 
 import org.apache.ratis.conf.Parameters;
@@ -12,6 +13,7 @@ import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** The transport as Ratis' properties name it; made by Ratis. */
@@ -56,9 +58,14 @@ public final class PeerRpcType implements RpcType {
         ((PeerService) server.getServerRpc()).entries().logFailed(group);
     }
 
-    /** Has a group of a server refuse all entries and snapshots, before it closes. Blocks. */
-    public static void refuseEntries(RaftServer server, RaftGroupId group) {
-        ((PeerService) server.getServerRpc()).entries().end(group);
+    /** What a server has seen of its groups' leaders and committed entries. */
+    public static Witness witness(RaftServer server) {
+        return ((PeerService) server.getServerRpc()).witness();
+    }
+
+    /** The peers at whose address another node has recently answered a server. */
+    public static List<WrongNode> wrongNodes(RaftServer server) {
+        return ((PeerService) server.getServerRpc()).wrongNodes();
     }
 
     /**

@@ -8,21 +8,24 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.election.CheckQuorum;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
-import io.nextval.server.consensus.election.RatisInternals;
-import io.nextval.server.consensus.election.SplitVoteGuard;
 import io.nextval.server.consensus.election.StepDown;
 import io.nextval.server.consensus.election.VoteRequest;
+import io.nextval.server.consensus.election.Votes;
+import io.nextval.server.consensus.internals.RatisInternals;
 import io.nextval.server.consensus.transport.PeerAddress;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.consensus.transport.PrefaceCheck;
+import io.nextval.server.consensus.transport.WrongNode;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.threads.EventLoops;
+import io.nextval.server.threads.Periodic;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -37,6 +40,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerRpc;
@@ -50,7 +54,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -60,6 +66,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * A node's end of the transport: listens to its peers and keeps a connection to each of them. One
@@ -92,7 +99,10 @@ final class PeerService implements RaftServerRpc {
     private final FailoverCandidateSelector failover;
     private final LeaderExitDetector leaders;
     private final LeaderSilenceDetector silent;
-    private final SplitVoteGuard splitVoteGuard = new SplitVoteGuard();
+    private final Candidacies candidacies = new Candidacies();
+    private final Votes votes = new Votes(candidacies);
+    private final Witness witness = new Witness();
+    private final IncomingSnapshots snapshots;
     private final CheckQuorum leads;
     private final IncomingEntries entries;
     private final DiskWatch disk;
@@ -115,7 +125,8 @@ final class PeerService implements RaftServerRpc {
         StepDown stepDown = new StepDown(server, waiting);
         leads = new CheckQuorum(server, stepDown);
         logs = new StalledLogs(server, disk, stepDown);
-        entries = new IncomingEntries(server, waiting, silent, disk);
+        entries = new IncomingEntries(server, waiting, silent, disk, candidacies, witness);
+        snapshots = new IncomingSnapshots(entries, candidacies, disk);
     }
 
     private static ThreadPoolExecutor pool(String name) {
@@ -153,47 +164,39 @@ final class PeerService implements RaftServerRpc {
                                             .addLast(new PrefaceCheck())
                                             .addLast(
                                                     new PeerRequestHandler(
-                                                            server,
-                                                            port,
-                                                            blocking,
-                                                            writing,
-                                                            disk,
-                                                            failover,
-                                                            leaders,
-                                                            silent,
-                                                            splitVoteGuard,
-                                                            entries));
+                                                            server, port, blocking, writing, disk,
+                                                            failover, leaders, silent, votes,
+                                                            snapshots, entries));
                                 }
                             })
                     .register()
                     .syncUninterruptibly();
-            var unused =
-                    loops.scheduleWithFixedDelay(
-                            this::tick,
-                            LeaderSilenceDetector.TICK_MILLIS,
-                            LeaderSilenceDetector.TICK_MILLIS,
-                            TimeUnit.MILLISECONDS);
+            check("stalled logs", logs::tick);
+            check(
+                    "silent leaders",
+                    () -> {
+                        if (!disk.stalled()) {
+                            silent.tick();
+                        }
+                    });
+            check("quorums", leads::tick);
             disk.start();
         } catch (RuntimeException e) {
             throw new IOException("cannot listen on " + port.address(), e);
         }
     }
 
-    private void tick() {
-        runCheck(logs::tick);
-        if (!disk.stalled()) {
-            runCheck(silent::tick);
-        }
-        runCheck(leads::tick);
-    }
-
-    /** Ratis throws if a group closes during a check, and that would cancel all later ticks. */
-    private static void runCheck(Runnable check) {
-        try {
-            check.run();
-        } catch (RuntimeException e) {
-            LOG.debug("a periodic check failed; retrying", e);
-        }
+    private void check(String name, Runnable check) {
+        Runnable unlessClosing =
+                () -> {
+                    try {
+                        check.run();
+                    } catch (IllegalStateException e) { // a term or a group has just ended
+                        LOG.debug("the check for {} failed; retrying", name, e);
+                    }
+                };
+        long period = LeaderSilenceDetector.TICK_MILLIS;
+        Periodic.withDelay(loops, "check for " + name, period, period, unlessClosing);
     }
 
     /** A group has started; any thread. */
@@ -258,6 +261,18 @@ final class PeerService implements RaftServerRpc {
         return disk;
     }
 
+    Witness witness() {
+        return witness;
+    }
+
+    /** The peers at whose address another node has answered recently. Thread-safe. */
+    List<WrongNode> wrongNodes() {
+        return connections.values().stream()
+                .map(PeerConnection::wrongNode)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
     StalledLogs logs() {
         return logs;
     }
@@ -315,9 +330,12 @@ final class PeerService implements RaftServerRpc {
         RaftRpcRequestProto header = request.getServerRequest();
         RaftGroupId group = RaftGroupId.valueOf(header.getRaftGroupId().getId());
         RaftServer.Division candidate = server.getDivision(group);
+        DivisionInfo info = candidate.getInfo();
+        BooleanSupplier campaigning =
+                () -> info.isCandidate() && info.isAlive() && !candidacies.isEnding(candidate);
         try {
             RequestVoteReplyProto reply =
-                    new VoteRequest(candidate.getInfo(), request)
+                    new VoteRequest(campaigning, request)
                             .send(connectionTo(header.getReplyId()), timeoutMillis);
             return reply.toBuilder().clearShouldShutdown().build();
         } catch (InterruptedIOException roundEnded) {

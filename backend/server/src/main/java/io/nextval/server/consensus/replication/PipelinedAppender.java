@@ -3,12 +3,15 @@ package io.nextval.server.consensus.replication;
 import io.nextval.server.consensus.transport.PeerCall;
 import io.nextval.server.consensus.transport.PeerConnection;
 import io.nextval.server.consensus.transport.PeerReply;
+import io.nextval.server.consensus.transport.RaftTiming;
 import io.nextval.server.security.tls.LogRateLimiter;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -85,20 +88,21 @@ final class PipelinedAppender extends LogAppenderBase {
     /** So many entries go to a spare follower without waiting for more. */
     private static final int SPARE_ENTRIES_MAX = 64;
 
-    private static final long WAIT_MILLIS_MAX = 100;
+    private static final long WAIT_MILLIS_MAX = RaftTiming.millis(100);
 
     /** So often a follower hears of its leader at least, give or take the wait above. */
-    private static final long HEARTBEAT_MILLIS = 250;
+    private static final long HEARTBEAT_MILLIS = RaftTiming.millis(250);
 
     /** Each attempt reads the snapshot, and new entries wake the thread all the time. */
-    private static final long SNAPSHOT_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long SNAPSHOT_RETRY_NANOS =
+            TimeUnit.MILLISECONDS.toNanos(RaftTiming.millis(500));
 
     /** A request without an answer yet; firstIndex is -1 for one without entries. */
     private record Pending(long callId, long firstIndex, Timestamp sent) {}
 
     private final LogRateLimiter gate = new LogRateLimiter();
     private final PeerConnection connection;
-    private final RoleChangeGate roleChange;
+
     private final JoiningFollower joining;
     private final long timeoutMillis;
     private final AtomicLong callIds = new AtomicLong();
@@ -127,9 +131,12 @@ final class PipelinedAppender extends LogAppenderBase {
         PeerService service = (PeerService) server.getRaftServer().getServerRpc();
         this.connection = service.connection(follower.getPeer());
         this.timeoutMillis = service.timeoutMillis();
-        var followers = service.logs().followers(server.getMemberId().getGroupId());
-        followers.put(follower.getId(), follower);
-        this.roleChange = new RoleChangeGate(server, follower.getId(), followers);
+        service.logs().followers(server.getMemberId().getGroupId()).put(follower.getId(), follower);
+        service.witness()
+                .leads(
+                        server.getMemberId().getGroupId(),
+                        server.getInfo().getCurrentTerm(),
+                        server.getId());
         this.joining = new JoiningFollower(server, state, follower, service);
     }
 
@@ -295,25 +302,22 @@ final class PipelinedAppender extends LogAppenderBase {
         return true;
     }
 
-    /** Null if there is nothing to send, or if all of it must wait for a {@link RoleChangeGate}. */
+    /** Null if there is nothing to send, or if the entries must wait. */
     private @Nullable AppendEntriesRequestProto nextRequest(long callId, boolean withoutEntries)
             throws RaftLogIOException {
         AppendEntriesRequestProto request = newAppendEntriesRequest(callId, withoutEntries);
-        if (request == null || request.getEntriesCount() == 0) {
-            return request;
-        }
-        long first = request.getEntries(0).getIndex();
-        long last = roleChange.lastIndexToSend();
-        if (last < first) {
-            return null;
-        } else if (last >= first + request.getEntriesCount() - 1) {
-            return request;
-        }
-        return request.toBuilder()
-                .setLeaderCommit(Math.min(request.getLeaderCommit(), last))
-                .clearEntries()
-                .addAllEntries(request.getEntriesList().subList(0, (int) (last - first + 1)))
-                .build();
+        return request != null && request.getEntriesCount() > 0 && mustWait() ? null : request;
+    }
+
+    /**
+     * A learner gets no entries while the configuration is uncommitted. It may just have been
+     * demoted, and voters that lack that entry still need its vote. With the entry, it would refuse
+     * them, and could not campaign itself. Delaying entries cannot affect safety.
+     */
+    private boolean mustWait() {
+        RaftConfiguration now = getServer().getRaftConf();
+        return now.getLogEntryIndex() > getRaftLog().getLastCommittedIndex()
+                && now.getPeer(getFollowerId()) == null;
     }
 
     /**
@@ -386,7 +390,7 @@ final class PipelinedAppender extends LogAppenderBase {
                     return;
                 }
                 getFollower().updateLastRpcSendTime(false);
-                reply = getServerRpc().installSnapshot(chunk);
+                reply = getServerRpc().installSnapshot(withCommittedConfiguration(chunk));
                 getFollower().updateLastRpcResponseTime();
                 if (!reply.getServerReply().getSuccess()) {
                     break;
@@ -401,6 +405,16 @@ final class PipelinedAppender extends LogAppenderBase {
         if (reply != null) {
             onSnapshotReply(reply, snapshot);
         }
+    }
+
+    /** Ratis attaches the latest configuration, which a later leader may discard. */
+    private InstallSnapshotRequestProto withCommittedConfiguration(
+            InstallSnapshotRequestProto chunk) throws IOException {
+        LogEntryProto committed = ReceivedConfiguration.saved(getServer());
+        if (committed == null) {
+            throw new IOException("the Raft configuration file is missing");
+        }
+        return chunk.toBuilder().setLastRaftConfigurationLogEntryProto(committed).build();
     }
 
     private void onSnapshotReply(InstallSnapshotReplyProto reply, SnapshotInfo snapshot) {

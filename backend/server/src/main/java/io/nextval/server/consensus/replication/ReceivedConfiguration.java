@@ -6,6 +6,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AtomicFileOutputStream;
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,6 +42,21 @@ public final class ReceivedConfiguration {
         return Files.exists(saved) && Files.size(saved) > 0 && index(saved) >= index;
     }
 
+    /**
+     * The configuration that a replica applied or received with a snapshot last; null if none. It
+     * is committed, and not older than the replica's snapshot.
+     */
+    static @Nullable LogEntryProto saved(RaftServer.Division member) throws IOException {
+        Path saved = current(member).resolve(SAVED);
+        return Files.exists(saved) && Files.size(saved) > 0
+                ? LogEntryProto.parseFrom(Files.readAllBytes(saved))
+                : null;
+    }
+
+    private static Path current(RaftServer.Division member) {
+        return member.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+    }
+
     /** Hands a chunk of a snapshot to Ratis. Blocks. */
     static InstallSnapshotReplyProto install(
             RaftServer.Division member, InstallSnapshotRequestProto request) throws IOException {
@@ -50,7 +66,7 @@ public final class ReceivedConfiguration {
             return server.installSnapshot(
                     request.toBuilder().clearLastRaftConfigurationLogEntryProto().build());
         }
-        Path current = member.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        Path current = current(member);
         Path copy = copy(current, request.getSnapshotChunk().getTermIndex().getIndex());
         try (OutputStream out = new AtomicFileOutputStream(copy.toFile())) {
             request.getLastRaftConfigurationLogEntryProto().writeTo(out);

@@ -25,6 +25,11 @@ public enum PeerCall {
         this.number = number;
     }
 
+    /** Whether the request names its receiver, and the reply its sender. */
+    boolean isAddressed() {
+        return this != PEER_LIST && this != QUESTION;
+    }
+
     public static @Nullable PeerCall of(int number) {
         return number >= 1 && number <= values().length ? values()[number - 1] : null;
     }

@@ -47,20 +47,31 @@ import javax.net.ssl.SSLException;
  *
  * <p>A call gets exactly one answer: its reply, or the failure of the connection. A call that is
  * never answered keeps its place until {@link #reset}, which is for the caller to decide.
+ *
+ * <p>A reply to a Raft message counts only if it comes from the peer that this connection is for.
+ * If another node answers, the connection closes, and the next one resolves the host name again.
  */
 public final class PeerConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
     private static final int CONNECT_MILLIS = 1_000;
 
     /** After a failed attempt the peer is left alone for so long. */
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(RaftTiming.millis(100));
+
+    /** The same after another node has answered. */
+    private static final long WRONG_NODE_PAUSE_NANOS = 5 * PAUSE_NANOS;
+
+    /** How long that is reported. A node that still needs the peer has tried again by then. */
+    private static final long WRONG_NODE_REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private record Waiting(PeerCall call, PeerReply reply) {}
 
     private final String name;
     private InetSocketAddress address;
     private final ServerTls tls;
     private final EventLoop loop;
     private final LogRateLimiter gate = new LogRateLimiter();
-    private final Map<Long, PeerReply> waiting = new HashMap<>();
+    private final Map<Long, Waiting> waiting = new HashMap<>();
     private @Nullable Channel channel;
     private @Nullable List<ByteBuf> unsent;
     private long lastCall;
@@ -74,6 +85,11 @@ public final class PeerConnection implements AutoCloseable {
 
     /** Any thread. */
     private volatile long notBeforeNanos;
+
+    /** Any thread, as is the time at which it answered. */
+    private volatile @Nullable WrongNode wrongNode;
+
+    private volatile long wrongNodeNanos;
 
     public PeerConnection(String name, InetSocketAddress address, ServerTls tls, EventLoop loop) {
         this.name = name;
@@ -91,6 +107,11 @@ public final class PeerConnection implements AutoCloseable {
     /** False shortly after the peer could not be reached. */
     public boolean worthTrying() {
         return System.nanoTime() - notBeforeNanos >= 0;
+    }
+
+    /** The node that has recently answered in place of this peer, or null. */
+    public @Nullable WrongNode wrongNode() {
+        return System.nanoTime() - wrongNodeNanos < WRONG_NODE_REPORT_NANOS ? wrongNode : null;
     }
 
     /** Sends a call; behind those for which this was called before, by whatever thread. */
@@ -177,6 +198,8 @@ public final class PeerConnection implements AutoCloseable {
         loop.execute(
                 () -> {
                     address = moved;
+                    wrongNode = null;
+                    notBeforeNanos = System.nanoTime();
                     broken(new IOException(name + " has changed its address"));
                 });
     }
@@ -205,7 +228,7 @@ public final class PeerConnection implements AutoCloseable {
             return;
         }
         ByteBuf frame = PeerFrames.frame(open.alloc(), call.number, number, message);
-        waiting.put(number, reply);
+        waiting.put(number, new Waiting(call, reply));
         if (unsent != null) {
             unsent.add(frame);
         } else {
@@ -293,6 +316,15 @@ public final class PeerConnection implements AutoCloseable {
         notBeforeNanos = System.nanoTime() + PAUSE_NANOS;
     }
 
+    private void answeredBy(String other) {
+        WrongNode found =
+                new WrongNode(name, other, address.getHostString() + ":" + address.getPort());
+        wrongNodeNanos = System.nanoTime();
+        wrongNode = found;
+        notBeforeNanos = wrongNodeNanos + WRONG_NODE_PAUSE_NANOS;
+        broken(new IOException("node " + other + " answers at the address of node " + name));
+    }
+
     private void log(String text, Throwable tlsFailure) {
         String why = TlsFailures.describe(tlsFailure);
         if (gate.opens(why)) {
@@ -312,9 +344,9 @@ public final class PeerConnection implements AutoCloseable {
         if (never != null) {
             never.forEach(ByteBuf::release);
         }
-        List<PeerReply> lost = new ArrayList<>(waiting.values());
+        List<Waiting> lost = new ArrayList<>(waiting.values());
         waiting.clear();
-        lost.forEach(reply -> reply.failed(cause));
+        lost.forEach(call -> call.reply().failed(cause));
     }
 
     private static void write(Channel open, ByteBuf bytes) {
@@ -332,14 +364,29 @@ public final class PeerConnection implements AutoCloseable {
                 throws IOException {
             int call = frame.readUnsignedByte();
             answered = true;
-            PeerReply reply = waiting.remove(frame.readLong());
-            if (reply == null) {
+            long number = frame.readLong();
+            Waiting asked = context.channel() == channel ? waiting.get(number) : null;
+            if (asked == null) {
                 return;
             }
-            if (call == PeerCall.ERROR) {
-                reply.failed(new IOException(frame.toString(StandardCharsets.UTF_8)));
+            String error = call == PeerCall.ERROR ? frame.toString(StandardCharsets.UTF_8) : null;
+            if (asked.call().isAddressed()) {
+                String sender =
+                        error == null
+                                ? Misaddressed.senderOfReply(frame.nioBuffer())
+                                : Misaddressed.senderOfRefusal(error);
+                if (name.equals(sender)) {
+                    wrongNode = null;
+                } else if (sender != null) {
+                    answeredBy(sender);
+                    return;
+                }
+            }
+            waiting.remove(number);
+            if (error != null) {
+                asked.reply().failed(new IOException(error));
             } else {
-                reply.received(frame.nioBuffer());
+                asked.reply().received(frame.nioBuffer());
             }
         }
 

@@ -5,6 +5,7 @@ import io.nextval.server.monitoring.instruments.GroupMeters;
 import io.nextval.server.monitoring.instruments.Meters;
 import io.nextval.server.monitoring.instruments.Sample;
 import io.nextval.server.threads.DaemonThreads;
+import io.nextval.server.threads.Periodic;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,8 +61,7 @@ final class ActivityRecorder implements AutoCloseable {
 
     /** Starts sampling. */
     void start() {
-        var unused =
-                thread.scheduleAtFixedRate(this::sample, 0, PERIOD_NANOS, TimeUnit.NANOSECONDS);
+        Periodic.atRate(thread, "activity sampling", PERIOD_NANOS, this::sample);
     }
 
     private void sample() {
@@ -75,7 +75,7 @@ final class ActivityRecorder implements AutoCloseable {
                 committed.put(replica.group(), replica.committed());
             }
             add(new Moment(meters.sample(), numbers, committed));
-        } catch (RuntimeException e) { // a group is being reopened
+        } catch (IllegalStateException e) { // a group is closing
             LOG.debug("skipped an activity sample", e);
         }
     }

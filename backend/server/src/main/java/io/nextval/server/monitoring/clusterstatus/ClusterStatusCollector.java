@@ -68,7 +68,9 @@ public final class ClusterStatusCollector implements AutoCloseable {
         this.self = new LocalStatusCollector(view, activityRecorder, connections, tls);
         this.events = new EventCollector(view, events);
         view.others()
-                .answerWith(PeerStatusExchange.HOW_ARE_YOU, () -> NodeStatusCodec.of(self.now()));
+                .answerWith(
+                        PeerStatusExchange.HOW_ARE_YOU,
+                        () -> NodeStatusCodec.of(view.nodeId(), self.now()));
     }
 
     /** Returns a report that is at most a second old. Completes within a second and never fails. */
@@ -118,6 +120,9 @@ public final class ClusterStatusCollector implements AutoCloseable {
     }
 
     private static Response heard(String node, String text) {
+        if (NodeStatusCodec.isFromOtherThan(node, text)) {
+            return new Response(false, null);
+        }
         try {
             return new Response(true, text.isEmpty() ? null : NodeStatusCodec.parse(text));
         } catch (IOException e) {

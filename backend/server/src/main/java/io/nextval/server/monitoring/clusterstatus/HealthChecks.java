@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.clusterstatus;
 
+import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
@@ -45,7 +46,7 @@ final class HealthChecks {
         groups.stream()
                 .filter(group -> !group.isIdleAmong(groups))
                 .forEach(group -> healthChecks.group(group, nodes));
-        return healthChecks.problems;
+        return healthChecks.problems.stream().distinct().toList();
     }
 
     private void add(Kind kind, String subject, String text, String advice) {
@@ -65,6 +66,25 @@ final class HealthChecks {
         } else if (nodeStatus != null) {
             disk(name, nodeStatus);
             certificate(name, nodeStatus);
+            nodeStatus.findings().forEach(finding -> finding(name, nodeStatus, finding));
+        }
+    }
+
+    private void finding(String name, NodeStatus nodeStatus, Finding finding) {
+        boolean leaderless =
+                nodeStatus.groups().stream()
+                        .anyMatch(in -> in.group() == finding.group() && in.leader().isEmpty());
+        Kind kind =
+                switch (finding.kind()) {
+                    case REPLICAS_DIFFER -> Kind.REPLICAS_DIFFER;
+                    case TWO_LEADERS -> Kind.TWO_LEADERS;
+                    case GROUP_UNREACHABLE -> Kind.GROUP_UNREACHABLE;
+                    case WRONG_NODE -> Kind.WRONG_NODE;
+                };
+        // Several nodes report these with the same text.
+        String subject = kind == Kind.TWO_LEADERS || kind == Kind.WRONG_NODE ? "cluster" : name;
+        if (kind != Kind.GROUP_UNREACHABLE || !leaderless) { // that is reported without a delay
+            add(kind, subject, finding.text(), finding.kind().advice());
         }
     }
 

@@ -61,7 +61,8 @@ final class LocalStatusCollector {
                 tls.certificateEnds(),
                 tls.certificateBegan(),
                 view.replicas().stream().map(this::membership).toList(),
-                activityRecorder.seconds());
+                activityRecorder.seconds(),
+                view.consistency().findings());
     }
 
     private Membership membership(GroupReplica replica) {

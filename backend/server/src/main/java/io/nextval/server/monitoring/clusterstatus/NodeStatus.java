@@ -1,5 +1,7 @@
 package io.nextval.server.monitoring.clusterstatus;
 
+import io.nextval.server.cluster.consistency.Finding;
+
 import java.util.List;
 
 /**
@@ -14,6 +16,7 @@ import java.util.List;
  * @param certificateBegan the Unix time at which the certificate became valid, or 0 without TLS
  * @param groups the node's view of each group, the catalog first
  * @param seconds its activity over the last few minutes, from the last complete second backward
+ * @param findings the problems that its consistency check has found
  */
 public record NodeStatus(
         String version,
@@ -24,11 +27,13 @@ public record NodeStatus(
         long certificateEnds,
         long certificateBegan,
         List<Membership> groups,
-        List<ActivitySecond> seconds) {
+        List<ActivitySecond> seconds,
+        List<Finding> findings) {
 
     public NodeStatus {
         groups = List.copyOf(groups);
         seconds = List.copyOf(seconds);
+        findings = List.copyOf(findings);
     }
 
     /**

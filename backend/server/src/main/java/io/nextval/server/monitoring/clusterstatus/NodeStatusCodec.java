@@ -1,5 +1,6 @@
 package io.nextval.server.monitoring.clusterstatus;
 
+import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
 import io.nextval.server.monitoring.instruments.DurationHistogram;
@@ -14,6 +15,7 @@ import java.util.List;
  * separated by spaces.
  *
  * <pre>
+ *   node n1                                  absent before 0.3.0
  *   version 0.1.0
  *   connections 12
  *   disk FREE SIZE
@@ -21,6 +23,7 @@ import java.util.List;
  *   certificate ENDS BEGAN                   in seconds since 1970, 0 for none
  *   group 1 n1 TERM NUMBERS_PER_SECOND       - for no leader
  *   follower n2 heard BEHIND SECONDS         of the group above
+ *   finding KIND GROUP TEXT…
  *   second 1200 50000:17 60000:3             numbers, then latency bucket bound:calls
  *   idle 12                                  a run of idle seconds
  * </pre>
@@ -38,8 +41,9 @@ final class NodeStatusCodec {
 
     private NodeStatusCodec() {}
 
-    static String of(NodeStatus node) {
+    static String of(String id, NodeStatus node) {
         StringBuilder text = new StringBuilder(1_000);
+        line(text, "node", id);
         line(text, "version", node.version());
         line(text, "connections", node.connections());
         line(text, "disk", node.diskFree(), node.diskSize());
@@ -55,6 +59,7 @@ final class NodeStatusCodec {
                 line(text, "follower", f.node(), heard, f.behind(), f.behindSeconds());
             }
         }
+        node.findings().forEach(f -> line(text, "finding", f.kind().label(), f.group(), f.text()));
         int idle = 0;
         for (ActivitySecond second : node.seconds()) {
             if (second.isIdle()) {
@@ -94,6 +99,11 @@ final class NodeStatusCodec {
         text.append('\n');
     }
 
+    /** Whether the status is that of another node, which has taken over this one's address. */
+    static boolean isFromOtherThan(String id, String text) {
+        return text.startsWith("node ") && !text.startsWith("node " + id + "\n");
+    }
+
     /**
      * Decodes a peer's status.
      *
@@ -118,6 +128,7 @@ final class NodeStatusCodec {
         private long certificateBegan;
         private final List<Membership> groups = new ArrayList<>();
         private final List<ActivitySecond> seconds = new ArrayList<>();
+        private final List<Finding> findings = new ArrayList<>();
 
         NodeStatus read(String text) {
             text.lines().forEach(line -> read(line.split(" ", -1)));
@@ -130,7 +141,8 @@ final class NodeStatusCodec {
                     certificateEnds,
                     certificateBegan,
                     groups,
-                    seconds);
+                    seconds,
+                    findings);
         }
 
         private void read(String[] words) {
@@ -155,10 +167,20 @@ final class NodeStatusCodec {
                                         Double.parseDouble(words[4]),
                                         List.of()));
                 case "follower" -> follower(words);
+                case "finding" -> finding(words);
                 case "second" -> add(second(words), 1);
                 case "idle" -> add(ActivitySecond.IDLE, Integer.parseInt(words[1]));
                 default -> {
                     // added by a later version
+                }
+            }
+        }
+
+        private void finding(String[] words) {
+            String text = String.join(" ", Arrays.asList(words).subList(3, words.length));
+            for (Finding.Kind kind : Finding.Kind.values()) { // a later version may have more
+                if (kind.label().equals(words[1])) {
+                    findings.add(new Finding(kind, Integer.parseInt(words[2]), text));
                 }
             }
         }

@@ -46,7 +46,15 @@ public record Problem(
         /** An fsync on a node's disk is overdue. */
         DISK_OVERDUE,
         /** A node's certificate ends soon, or has ended. */
-        CERTIFICATE_ENDS;
+        CERTIFICATE_ENDS,
+        /** Two replicas of a group have different states or committed entries. */
+        REPLICAS_DIFFER,
+        /** A group had two leaders in one term. */
+        TWO_LEADERS,
+        /** A node has been unable to use a group for some time. */
+        GROUP_UNREACHABLE,
+        /** A node answers at the Raft address of another. */
+        WRONG_NODE;
 
         /** As programs see it. */
         public String label() {

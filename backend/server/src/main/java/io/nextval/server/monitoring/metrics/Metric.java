@@ -54,6 +54,15 @@ enum Metric {
             "group, node",
             "1 if the leader has recently heard from `node`, otherwise 0."
                     + " Reported by the leader only."),
+    CONSISTENCY_PROBLEMS(
+            Type.GAUGE,
+            "kind",
+            "Problems that this node's consistency check reports. `kind` is `replicas_differ`,"
+                    + " `two_leaders`, `group_unreachable` or `wrong_node`."),
+    REPLICA_COMPARISONS_TOTAL(
+            Type.COUNTER,
+            "",
+            "Times that this node compared the state of a group with another node's."),
     SNAPSHOTS_TOTAL(Type.COUNTER, "group", "Snapshots taken by this node."),
     SNAPSHOT_SIZE_BYTES(
             Type.GAUGE,

@@ -3,6 +3,7 @@ package io.nextval.server.monitoring.metrics;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
 import io.nextval.server.cluster.MoveProgress;
+import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.config.ServerVersion;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.monitoring.instruments.CallKind;
@@ -62,10 +63,20 @@ record MetricsCollector(
             raft(families, group, replica);
             groupState(families, group, replica);
         }
+        consistency(families);
         slots(families);
         sequences(families, actor);
         memory(families, actor);
         return families;
+    }
+
+    private void consistency(MetricFamilies families) {
+        List<Finding> findings = view.consistency().findings();
+        for (Finding.Kind kind : Finding.Kind.values()) {
+            long count = findings.stream().filter(finding -> finding.kind() == kind).count();
+            families.gauge(Metric.CONSISTENCY_PROBLEMS, count, kind.label());
+        }
+        families.count(Metric.REPLICA_COMPARISONS_TOTAL, view.consistency().comparisons());
     }
 
     private void slots(MetricFamilies families) {

@@ -4,6 +4,7 @@ import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.monitoring.instruments.Events;
 import io.nextval.server.state.view.KnownNode;
+import io.nextval.server.threads.Periodic;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Records leader changes and nodes that join or leave, by polling this node's view of the cluster
@@ -37,7 +37,7 @@ final class EventWatch {
     static void begin(ClusterView view, Events events, ScheduledExecutorService thread) {
         EventWatch watch = new EventWatch(view, events);
         events.cluster("node " + view.nodeId() + " started", false);
-        var unused = thread.scheduleWithFixedDelay(watch::tryLook, 0, 1, TimeUnit.SECONDS);
+        Periodic.withDelay(thread, "event watch", 0, 1_000, watch::tryLook);
     }
 
     private void noted(String text) {
@@ -47,7 +47,7 @@ final class EventWatch {
     private void tryLook() {
         try {
             look();
-        } catch (RuntimeException e) { // a group that is being opened again
+        } catch (IllegalStateException e) { // a term or a group has just ended
             LOG.debug("cannot poll for cluster events; retrying in a second", e);
         }
     }

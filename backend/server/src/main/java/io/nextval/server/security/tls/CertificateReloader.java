@@ -2,6 +2,7 @@ package io.nextval.server.security.tls;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.nextval.client.tls.TlsException;
+import io.nextval.server.threads.Periodic;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps the {@link TlsContexts} in step with the PEM files. A dedicated thread polls the files once
@@ -46,9 +46,7 @@ final class CertificateReloader implements AutoCloseable {
         this.stamps = stamps();
         this.current = TlsContexts.load(files);
         warnIfReadable(files.key());
-        var unused =
-                poller.scheduleWithFixedDelay(
-                        this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        Periodic.withDelay(poller, "certificate reloading", POLL_MILLIS, POLL_MILLIS, this::poll);
     }
 
     PeerHosts hosts() {

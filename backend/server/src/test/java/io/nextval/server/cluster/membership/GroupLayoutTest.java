@@ -193,9 +193,7 @@ class GroupLayoutTest {
         long kept = next.voters().size() - added;
         assertThat(next).isNotEqualTo(now);
         assertThat(next.voters()).contains(leader);
-        assertThat(added < kept || now.voters().size() == 1)
-                .as("from %s to %s", now, next)
-                .isTrue();
+        assertThat(added + now.voters().size() - kept <= 1).as("from %s to %s", now, next).isTrue();
         assertThat(next.voters()).noneMatch(next.learners()::contains);
         return new GroupPeers(next.voters(), next.learners(), true);
     }

@@ -28,10 +28,8 @@ class VoterReplacementTest {
     void prefersALearnerFromTheZoneThatLostItsVoter() {
         GroupPeers now = new GroupPeers(FIRST_THREE, List.of("n3", "n4", "n5"), true);
 
-        assertThat(next(now, nodes(6), Set.of("n2"), Set.of()))
-                .isEqualTo(now.demoted("n2").withMember("n5"));
-        assertThat(next(now, nodes(6), Set.of("n2"), Set.of("n5")))
-                .isEqualTo(now.demoted("n2").withMember("n3"));
+        assertThat(next(now, nodes(6), Set.of("n2"), Set.of())).isEqualTo(now.promoted("n5"));
+        assertThat(next(now, nodes(6), Set.of("n2"), Set.of("n5"))).isEqualTo(now.promoted("n3"));
     }
 
     @Test

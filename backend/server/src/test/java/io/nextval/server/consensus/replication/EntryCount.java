@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.replication;
 
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -26,6 +27,7 @@ public final class EntryCount extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final CompletableFuture<Void> disk;
     private volatile Runnable afterReload = () -> {};
+    private volatile Runnable beforeAppend = () -> {};
 
     EntryCount() {
         this(CompletableFuture.completedFuture(null));
@@ -51,6 +53,17 @@ public final class EntryCount extends BaseStateMachine {
     /** Runs on the apply thread, after an installed snapshot has been loaded. */
     void afterReload(Runnable action) {
         afterReload = action;
+    }
+
+    /** Runs on the thread that adds a leader's entry to the log, just before it does. */
+    void beforeAppend(Runnable action) {
+        beforeAppend = action;
+    }
+
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        beforeAppend.run();
+        return super.startTransaction(entry, role);
     }
 
     @Override

@@ -189,6 +189,17 @@ public final class LiveLeader implements Closeable {
         }
     }
 
+    /** Appends the entry that demotes a voter, and does not wait for its commit. */
+    void demote(String id) {
+        synchronized (division) {
+            VoterEntries.append(
+                    division,
+                    division.getRaftConf().getCurrentPeers().stream()
+                            .filter(voter -> !voter.getId().toString().equals(id))
+                            .toList());
+        }
+    }
+
     long lastIndex() {
         return division.getRaftLog().getNextIndex() - 1;
     }

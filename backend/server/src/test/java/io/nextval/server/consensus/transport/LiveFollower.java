@@ -34,12 +34,15 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -123,6 +126,10 @@ public final class LiveFollower implements Closeable {
         return RaftPeer.newBuilder().setId(id).setAddress("127.0.0.1:" + port).build();
     }
 
+    public InetSocketAddress address() {
+        return port.address().toSocketAddress();
+    }
+
     /** The connection from n2. */
     public PeerConnection leader() {
         return leader;
@@ -174,21 +181,43 @@ public final class LiveFollower implements Closeable {
                 .getResult();
     }
 
+    /** Sends any entries, and does not wait. */
+    public CompletableFuture<AppendResult> send(
+            long term, @Nullable TermIndex previous, long commit, List<LogEntryProto> entries) {
+        AppendEntriesRequestProto.Builder request =
+                entries(term, 0, 0).toBuilder().setLeaderCommit(commit).addAllEntries(entries);
+        if (previous != null) {
+            request.setPreviousLog(previous.toProto());
+        }
+        return leader.asked(
+                        PeerCall.APPEND_ENTRIES,
+                        request.build(),
+                        AppendEntriesReplyProto.parser(),
+                        LIMIT_MILLIS)
+                .thenApply(AppendEntriesReplyProto::getResult);
+    }
+
     /** Begins to send a snapshot up to entry 4 of term 1. */
     public CompletableFuture<InstallSnapshotResult> sendFirstChunk() {
-        return send(firstChunk(4));
+        return sendChunk(firstChunk(4), null);
     }
 
     /** Sends a whole snapshot, an empty file, up to this entry of term 1. */
     public CompletableFuture<InstallSnapshotResult> sendSnapshot(long index)
             throws NoSuchAlgorithmException {
+        return sendSnapshot(index, null);
+    }
+
+    /** The same with a configuration entry. */
+    public CompletableFuture<InstallSnapshotResult> sendSnapshot(
+            long index, @Nullable LogEntryProto configuration) throws NoSuchAlgorithmException {
         FileChunkProto.Builder file =
                 FileChunkProto.newBuilder()
                         .setFilename("sm/snapshot.1_" + index)
                         .setFileDigest(
                                 ByteString.copyFrom(MessageDigest.getInstance("MD5").digest()))
                         .setDone(true);
-        return send(firstChunk(index).addFileChunks(file).setDone(true));
+        return sendChunk(firstChunk(index).addFileChunks(file).setDone(true), configuration);
     }
 
     private static SnapshotChunkProto.Builder firstChunk(long index) {
@@ -197,16 +226,19 @@ public final class LiveFollower implements Closeable {
                 .setTermIndex(TermIndexProto.newBuilder().setTerm(1).setIndex(index));
     }
 
-    private CompletableFuture<InstallSnapshotResult> send(SnapshotChunkProto.Builder chunk) {
-        InstallSnapshotRequestProto request =
+    private CompletableFuture<InstallSnapshotResult> sendChunk(
+            SnapshotChunkProto.Builder chunk, @Nullable LogEntryProto configuration) {
+        InstallSnapshotRequestProto.Builder request =
                 InstallSnapshotRequestProto.newBuilder()
                         .setServerRequest(entries(1, 0, 0).getServerRequest())
                         .setLeaderTerm(1)
-                        .setSnapshotChunk(chunk)
-                        .build();
+                        .setSnapshotChunk(chunk);
+        if (configuration != null) {
+            request.setLastRaftConfigurationLogEntryProto(configuration);
+        }
         return leader.asked(
                         PeerCall.INSTALL_SNAPSHOT,
-                        request,
+                        request.build(),
                         InstallSnapshotReplyProto.parser(),
                         LIMIT_MILLIS)
                 .thenApply(InstallSnapshotReplyProto::getResult);

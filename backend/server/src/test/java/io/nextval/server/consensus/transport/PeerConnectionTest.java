@@ -2,6 +2,7 @@ package io.nextval.server.consensus.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -9,6 +10,8 @@ import io.netty.channel.nio.NioIoHandler;
 import io.nextval.server.security.tls.ServerTls;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -134,6 +137,27 @@ final class PeerConnectionTest {
         }
     }
 
+    /** Nodes of earlier releases answer whatever reaches them. */
+    @Test
+    void aReplyOfAnotherNodeDoesNotCountAndClosesTheConnection() throws Exception {
+        CompletableFuture<AppendEntriesReplyProto> misdirected = ask();
+        try (Socket socket = accept()) {
+            reply(socket, readCall(socket), 1, "n7");
+            assertThatThrownBy(misdirected::get)
+                    .hasMessageContaining("node n7 answers at the address of node n2");
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+        assertThat(connection.wrongNode()).extracting(WrongNode::found).isEqualTo("n7");
+
+        await().until(connection::worthTrying);
+        CompletableFuture<AppendEntriesReplyProto> next = ask();
+        try (Socket socket = accept()) {
+            reply(socket, readCall(socket), 2);
+            assertThat(next.get().getTerm()).isEqualTo(2);
+        }
+        assertThat(connection.wrongNode()).isNull();
+    }
+
     private CompletableFuture<AppendEntriesReplyProto> ask() {
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -171,7 +195,19 @@ final class PeerConnectionTest {
     }
 
     private static void reply(Socket socket, long call, long term) throws IOException {
-        byte[] message = AppendEntriesReplyProto.newBuilder().setTerm(term).build().toByteArray();
+        reply(socket, call, term, "n2");
+    }
+
+    private static void reply(Socket socket, long call, long term, String sender)
+            throws IOException {
+        byte[] message =
+                AppendEntriesReplyProto.newBuilder()
+                        .setServerReply(
+                                RaftRpcReplyProto.newBuilder()
+                                        .setReplyId(ByteString.copyFromUtf8(sender)))
+                        .setTerm(term)
+                        .build()
+                        .toByteArray();
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(9 + message.length);
         out.writeByte(PeerCall.APPEND_ENTRIES.number | PeerCall.REPLY);

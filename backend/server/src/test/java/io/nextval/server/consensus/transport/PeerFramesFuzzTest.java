@@ -15,13 +15,16 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.nextval.fuzz.FuzzSeeds;
 import io.nextval.server.config.HostPort;
+import io.nextval.server.consensus.election.Candidacies;
 import io.nextval.server.consensus.election.FailoverCandidateSelector;
 import io.nextval.server.consensus.election.LeaderExitDetector;
 import io.nextval.server.consensus.election.LeaderSilenceDetector;
-import io.nextval.server.consensus.election.SplitVoteGuard;
+import io.nextval.server.consensus.election.Votes;
 import io.nextval.server.consensus.replication.DiskWatch;
 import io.nextval.server.consensus.replication.IncomingEntries;
+import io.nextval.server.consensus.replication.IncomingSnapshots;
 import io.nextval.server.consensus.replication.PeerRequestHandler;
+import io.nextval.server.consensus.replication.Witness;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
@@ -143,6 +146,10 @@ class PeerFramesFuzzTest {
         LeaderSilenceDetector silent =
                 new LeaderSilenceDetector(server, Runnable::run, peer -> null);
         DiskWatch disk = new DiskWatch(Path.of("never-started"));
+        Candidacies candidacies = new Candidacies();
+        IncomingEntries entries =
+                new IncomingEntries(
+                        server, Runnable::run, silent, disk, candidacies, new Witness());
         EmbeddedChannel channel =
                 new EmbeddedChannel(
                         new PrefaceCheck(),
@@ -155,8 +162,9 @@ class PeerFramesFuzzTest {
                                 failover,
                                 leaders,
                                 silent,
-                                new SplitVoteGuard(),
-                                new IncomingEntries(server, Runnable::run, silent, disk)));
+                                new Votes(candidacies),
+                                new IncomingSnapshots(entries, candidacies, disk),
+                                entries));
         for (int at = 1; at < input.length && channel.isOpen(); at += piece) {
             int length = Math.min(piece, input.length - at);
             channel.writeInbound(Unpooled.wrappedBuffer(input, at, length));

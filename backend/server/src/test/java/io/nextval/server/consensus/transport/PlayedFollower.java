@@ -5,6 +5,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -76,6 +77,8 @@ public final class PlayedFollower implements Closeable {
     private volatile boolean keepsVote;
     private volatile boolean confirmsAll;
     private volatile long term;
+    private volatile RaftConfigurationProto snapshotConfiguration =
+            RaftConfigurationProto.getDefaultInstance();
     private volatile TermIndexProto lastEntry = TermIndexProto.getDefaultInstance();
     private volatile CheckedRunnable<IOException> beforePreVote = () -> {};
     private final AtomicInteger votesAsked = new AtomicInteger();
@@ -139,6 +142,11 @@ public final class PlayedFollower implements Closeable {
         }
         open.add(request);
         return request.text;
+    }
+
+    /** The configuration that came with the latest snapshot. */
+    public RaftConfigurationProto snapshotConfiguration() {
+        return snapshotConfiguration;
     }
 
     /** Whether there is a request that the test has not asked for. */
@@ -217,6 +225,8 @@ public final class PlayedFollower implements Closeable {
     }
 
     private void receive(Wire wire, InstallSnapshotRequestProto snapshot) {
+        snapshotConfiguration =
+                snapshot.getLastRaftConfigurationLogEntryProto().getConfigurationEntry();
         long last = snapshot.getSnapshotChunk().getTermIndex().getIndex();
         arrived.add(
                 new Request(

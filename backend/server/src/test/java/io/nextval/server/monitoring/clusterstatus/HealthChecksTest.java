@@ -2,6 +2,7 @@ package io.nextval.server.monitoring.clusterstatus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
@@ -30,7 +31,7 @@ class HealthChecksTest {
     }
 
     private static NodeStatus nodeStatus(
-            String leader, long free, long size, long certificateSeconds) {
+            String leader, long free, long size, long certificateSeconds, Finding... findings) {
         return new NodeStatus(
                 "0.1.0",
                 1,
@@ -40,7 +41,8 @@ class HealthChecksTest {
                 certificateSeconds == 0 ? 0 : NOW.getEpochSecond() + certificateSeconds,
                 NOW.getEpochSecond() - DAY * 300,
                 List.of(new Membership(1, leader, 1, 0, List.of())),
-                List.of());
+                List.of(),
+                List.of(findings));
     }
 
     private static NodeReport healthy(String id) {
@@ -125,7 +127,8 @@ class HealthChecksTest {
 
     private static List<String> certificate(long ends, long began) {
         NodeStatus nodeStatus =
-                new NodeStatus("0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of());
+                new NodeStatus(
+                        "0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of(), List.of());
         return problems(List.of(node("n1", true, nodeStatus)));
     }
 
@@ -139,5 +142,19 @@ class HealthChecksTest {
         GroupReport spare = new GroupReport(3, "n1", 1, List.of("n1"), List.of(), 0, 0, List.of());
         assertThat(problems(List.of(healthy("n1")), group("n1", 4096, WELL), created, spare))
                 .isEmpty();
+    }
+
+    @Test
+    void reportsEachFindingOnce() {
+        Finding leaders = new Finding(Finding.Kind.TWO_LEADERS, 1, "two leaders");
+        Finding unreachable = new Finding(Finding.Kind.GROUP_UNREACHABLE, 1, "unreachable");
+        NodeReport stuck =
+                node("n1", true, nodeStatus("n1", 100 * GB, 200 * GB, 0, leaders, unreachable));
+        NodeReport cutOff =
+                node("n2", true, nodeStatus("", 100 * GB, 200 * GB, 0, leaders, unreachable));
+
+        assertThat(problems(List.of(stuck, cutOff), group("n1", 4096, WELL)))
+                .containsExactly(
+                        "two leaders", "unreachable", "node n2 hears no leader of group 1");
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.monitoring.clusterstatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
 import io.nextval.server.monitoring.instruments.DurationHistogram;
@@ -43,9 +44,10 @@ class NodeStatusCodecTest {
                                 second(Long.MAX_VALUE, 3, 17),
                                 ActivitySecond.IDLE,
                                 ActivitySecond.IDLE,
-                                second(1, BUCKETS - 1, 1)));
+                                second(1, BUCKETS - 1, 1)),
+                        List.of(new Finding(Finding.Kind.TWO_LEADERS, 1, "in several words")));
 
-        NodeStatus read = NodeStatusCodec.parse(NodeStatusCodec.of(said));
+        NodeStatus read = NodeStatusCodec.parse(NodeStatusCodec.of("n1", said));
 
         assertThat(read).usingRecursiveComparison().isEqualTo(said);
         assertThat(read.seconds().get(1)).isSameAs(ActivitySecond.IDLE);
@@ -55,9 +57,10 @@ class NodeStatusCodecTest {
     void skipsWhatLaterVersionsAdd() throws IOException {
         NodeStatus read =
                 NodeStatusCodec.parse(
-                        "weather fine\nversion 9.0 beta\ngroup 1 n1 2 3.5 more\nsecond 5 51000:2\n");
+                        "weather fine\nfinding new_kind 1 text\nversion 9.0 beta\ngroup 1 n1 2 3.5 more\nsecond 5 51000:2\n");
 
         assertThat(read.version()).isEqualTo("9.0");
+        assertThat(read.findings()).isEmpty();
         assertThat(read.diskFree()).isEqualTo(-1);
         assertThat(read.groups()).containsExactly(new Membership(1, "n1", 2, 3.5, List.of()));
         assertThat(read.seconds().get(0).calls()).isEqualTo(2);
@@ -75,5 +78,12 @@ class NodeStatusCodecTest {
     void keepsNoMoreSecondsThanItsOwnLimit() throws IOException {
         assertThat(NodeStatusCodec.parse("idle 2000000000\n").seconds())
                 .hasSize(ActivityRecorder.SECONDS);
+    }
+
+    @Test
+    void recognizesTheStatusOfAnotherNode() {
+        assertThat(NodeStatusCodec.isFromOtherThan("n1", "node n10\nversion 0.3.0\n")).isTrue();
+        assertThat(NodeStatusCodec.isFromOtherThan("n1", "node n1\nversion 0.3.0\n")).isFalse();
+        assertThat(NodeStatusCodec.isFromOtherThan("n1", "version 0.2.0\n")).isFalse();
     }
 }

@@ -1,13 +1,7 @@
-package io.nextval.server.consensus.raft;
+package io.nextval.server.consensus.internals;
 
 import io.nextval.server.threads.DaemonThreads;
 
-import org.apache.ratis.util.MemoizedSupplier;
-import org.apache.ratis.util.TimeoutExecutor;
-import org.apache.ratis.util.TimeoutTimer;
-
-import java.lang.reflect.Field;
-import java.util.List;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.Executors;
@@ -20,28 +14,17 @@ import java.util.concurrent.TimeUnit;
  * If the clock went back an hour during a transfer that fails, the leader would refuse all writes
  * for that hour. Ratis has no setting for this, so its timers are replaced by reflection.
  */
-final class MonotonicTimeouts {
+public final class MonotonicTimeouts {
     private static boolean installed;
 
     private MonotonicTimeouts() {}
 
     /** Takes effect for the whole JVM. Idempotent and thread-safe. */
-    static synchronized void install() {
+    public static synchronized void install() {
         if (installed) {
             return;
         }
-        try {
-            Field timers = TimeoutTimer.class.getDeclaredField("timers");
-            Field value = MemoizedSupplier.class.getSuperclass().getDeclaredField("value");
-            timers.setAccessible(true);
-            value.setAccessible(true);
-            List<?> suppliers = (List<?>) timers.get(TimeoutExecutor.getInstance());
-            for (int i = 0; i < suppliers.size(); i++) {
-                value.set(suppliers.get(i), new MonotonicTimer("timer" + i));
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis has different timers", e);
-        }
+        RatisInternals.replaceTimers(i -> new MonotonicTimer("timer" + i));
         installed = true;
     }
 

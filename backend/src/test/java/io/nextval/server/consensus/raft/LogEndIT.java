@@ -10,7 +10,6 @@ import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
 
-import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
@@ -24,9 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,72 +33,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A group loads its state again: when a voter that becomes a learner reopens it, and when it
- * installs a snapshot.
- */
+/** What a replica reports as the end of its log while it installs a snapshot. */
 @Timeout(120)
-class ReopenIT {
+class LogEndIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
 
     @TempDir Path directory;
-
-    @Test
-    void theGroupOpensOnlyAfterTheSnapshotThatItsCloseBegan() throws Exception {
-        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
-                RaftNode node = open(port)) {
-            GroupReplica replica = node.replicas().get(0);
-            node.create(replica);
-            GroupStateMachine before = write(replica);
-            // A snapshot of another group keeps the thread busy for longer than a group takes to
-            // open.
-            CountDownLatch reopened = new CountDownLatch(1);
-            Future<Boolean> overtaken =
-                    node.saver().submit(() -> reopened.await(2, TimeUnit.SECONDS));
-            CompletableFuture<LogEnd> meanwhile =
-                    CompletableFuture.supplyAsync(
-                            () -> {
-                                await().atMost(LIMIT).until(() -> !node.exists(replica));
-                                return node.logEnd(replica);
-                            });
-
-            node.reopen(replica);
-            reopened.countDown();
-
-            assertThat(overtaken.get()).isFalse();
-            assertThat(meanwhile.get().index())
-                    .as("what a peer's knowledge is compared with")
-                    .isGreaterThanOrEqualTo(before.getLastAppliedTermIndex().getIndex());
-            assertThat(Objects.requireNonNull(replica.machine()).getLatestSnapshot().getTermIndex())
-                    .isEqualTo(before.getLastAppliedTermIndex());
-        }
-        assertThat(fatal).isEmpty();
-    }
-
-    @Test
-    void aGroupThatCannotBeOpenedAgainStopsTheNode() throws Exception {
-        try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
-                RaftNode node = open(port)) {
-            GroupReplica replica = node.replicas().get(0);
-            node.create(replica);
-            File newest =
-                    ((SnapshotFiles) write(replica).getStateMachineStorage())
-                            .getSnapshotFile(9, 999);
-            Files.writeString(newest.toPath(), "damaged");
-            MD5FileUtil.saveMD5File(newest, MD5Hash.newInstance(new byte[16]));
-
-            node.reopen(replica);
-
-            assertThat(fatal).hasSize(1);
-            assertThat(fatal.get(0).exitCode()).isEqualTo(StartupException.EXIT_DATA);
-            assertThat(fatal.get(0)).hasMessageContainingAll("group 0", "is damaged");
-        }
-    }
 
     /** A log that seems shorter than a peer remembers it gets the directory refused for good. */
     @Test
@@ -111,7 +52,7 @@ class ReopenIT {
             GroupReplica replica = node.replicas().get(0);
             node.create(replica);
             GroupStateMachine machine = write(replica);
-            LogEnd before = node.logEnd(replica);
+            LogEnd before = LogEnd.own(replica);
             LogEnd installed = new LogEnd(9, 999);
             CountDownLatch watching = new CountDownLatch(1);
             CompletableFuture<LogEnd> shortest =
@@ -120,7 +61,7 @@ class ReopenIT {
                                 watching.countDown();
                                 while (true) {
                                     TermIndex applied = machine.getLastAppliedTermIndex();
-                                    LogEnd end = node.logEnd(replica);
+                                    LogEnd end = LogEnd.own(replica);
                                     if (!end.reaches(before)
                                             || (applied != null
                                                     && applied.getIndex() >= installed.index())) {
@@ -135,7 +76,7 @@ class ReopenIT {
                             .getRaftServer()
                             .installSnapshot(snapshot(replica, installed));
 
-            assertThat(node.logEnd(replica)).matches(end -> end.reaches(installed));
+            assertThat(LogEnd.own(replica)).matches(end -> end.reaches(installed));
             assertThat(shortest.get()).matches(end -> end.reaches(installed));
         }
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** A real node is asked for its vote by candidates whose logs have a promotion that it lacks. */
 @Timeout(60)
-class RoleChangeVotesTest {
+class VotesTest {
     @TempDir Path directory;
 
     @Test

@@ -1,4 +1,4 @@
-package io.nextval.server.consensus.election;
+package io.nextval.server.consensus.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** A real learner is promoted at the moment at which its election timer wakes up. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class LearnerTimerTest {
+class PromotionTest {
     @TempDir Path directory;
 
     @Test
