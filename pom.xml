@@ -137,6 +137,7 @@
     <nextval.faults.long>false</nextval.faults.long>
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
+    <integration-test.forks>2</integration-test.forks>
     <!-- build: the newest that run on JDK 17 -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -907,9 +908,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- The random fault harness (XSoak) instead of tests: -Dfaults.minutes=5 -Dfaults.seed=1.
-           docs/contributing.md has all options. -->
+      <!-- The random fault harness and the schedule search (XSoak) instead of tests, one after the
+           other, each in its own JVM. docs/contributing.md has the options. -->
       <id>faults</id>
+      <properties>
+        <integration-test.forks>1</integration-test.forks>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -927,6 +931,7 @@
                 <includes combine.self="override">
                   <include>**/*Soak.java</include>
                 </includes>
+                <reuseForks>false</reuseForks>
                 <failIfNoTests>false</failIfNoTests>
                 <redirectTestOutputToFile>false</redirectTestOutputToFile>
               </configuration>

@@ -215,7 +215,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <forkCount>${integration-test.forks}</forkCount>
         </configuration>
         <executions>
           <execution>

@@ -84,6 +84,15 @@ record Round(
                 bed.dumpThreads();
                 observed.add(new Violation(Violation.Kind.NO_RECOVERY, e.toString(), List.of()));
             }
+            observed.addAll(bed.wire().violations());
+            bed.cluster().nodes().stream()
+                    .flatMap(node -> node.log().lines())
+                    .filter(line -> line.contains("issued twice; stop the applications"))
+                    .forEach(
+                            line ->
+                                    observed.add(
+                                            new Violation(
+                                                    Violation.Kind.DIVERGED, line, List.of())));
             for (String exception : workload.exceptions()) {
                 observed.add(new Violation(Violation.Kind.WRONG_ANSWER, exception, List.of()));
             }

@@ -2,7 +2,10 @@ package io.nextval.testkit;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,10 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * A TCP proxy for the connections that one node opens to another. Each direction can be blocked or
- * delayed. Any thread.
+ * delayed, and a {@link Tap} can watch the frames. Any thread.
  *
  * <p>A blocked direction holds its bytes and its end of stream, and delivers them late unless the
  * connection is reset first, as TCP does when packets are dropped. While the target refuses
@@ -32,6 +36,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Link implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int PREFACE_BYTES = 5;
     private static final int CHUNK_BYTES = 32 << 10;
     private static final int CHUNKS_IN_FLIGHT_MAX = 256;
 
@@ -88,12 +93,19 @@ public final class Link implements AutoCloseable {
     private final Direction requests = new Direction();
     private final Direction replies = new Direction();
     private final InetSocketAddress address;
+    private final @Nullable Supplier<Tap> taps;
     private final Set<AutoCloseable> connections = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ServerSocket listener;
     private volatile boolean closed;
 
-    /** Listens at {@code address}, and forwards to the same port of 127.0.0.1. */
-    Link(InetSocketAddress address) {
+    /**
+     * Listens at {@code address}, and forwards to the same port of 127.0.0.1.
+     *
+     * @param taps gives one for each connection, which must use the peer protocol without TLS; null
+     *     to forward any bytes
+     */
+    public Link(InetSocketAddress address, @Nullable Supplier<Tap> taps) {
+        this.taps = taps;
         this.address = address;
         THREADS.execute(this::serve);
     }
@@ -157,8 +169,9 @@ public final class Link implements AutoCloseable {
             connections.add(socket);
             socket.setTcpNoDelay(true);
         }
-        THREADS.execute(() -> new Pump(client, server, requests).run());
-        THREADS.execute(() -> new Pump(server, client, replies).run());
+        Tap tap = taps == null ? null : taps.get();
+        THREADS.execute(() -> new Pump(client, server, requests).run(tap));
+        THREADS.execute(() -> new Pump(server, client, replies).run(tap));
     }
 
     private void discard(AutoCloseable socket) {
@@ -194,27 +207,56 @@ public final class Link implements AutoCloseable {
             this.direction = direction;
         }
 
-        void run() {
-            byte[] buffer = new byte[CHUNK_BYTES];
-            int length;
-            do {
-                length = read(buffer);
-                if (undelivered.get() == 0 && !direction.isImpaired()) {
-                    write(buffer, length);
+        void run(@Nullable Tap tap) {
+            try {
+                if (tap == null) {
+                    passBytes(from.getInputStream());
                 } else {
-                    enqueue(Arrays.copyOf(buffer, length));
+                    passFrames(
+                            new DataInputStream(new BufferedInputStream(from.getInputStream())),
+                            tap);
                 }
-            } while (length > 0);
-            if (delivering) {
-                enqueue(new byte[0]);
+            } catch (IOException endOfStream) {
+                // passed on below
+            }
+            pass(new byte[0], 0);
+        }
+
+        private void passBytes(InputStream in) throws IOException {
+            byte[] buffer = new byte[CHUNK_BYTES];
+            for (int length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                pass(buffer, length);
             }
         }
 
-        private int read(byte[] buffer) {
-            try {
-                return Math.max(0, from.getInputStream().read(buffer));
-            } catch (IOException e) {
-                return 0;
+        private void passFrames(DataInputStream in, Tap tap) throws IOException {
+            boolean request = direction == requests;
+            if (request) {
+                byte[] preface = new byte[PREFACE_BYTES];
+                in.readFully(preface);
+                pass(preface, preface.length);
+            }
+            while (true) {
+                int length = in.readInt();
+                byte[] frame = ByteBuffer.allocate(Integer.BYTES + length).putInt(length).array();
+                in.readFully(frame, Integer.BYTES, length);
+                Runnable after =
+                        tap.frame(
+                                ByteBuffer.wrap(frame, Integer.BYTES, length),
+                                request,
+                                direction.blocks.get() > 0);
+                pass(frame, frame.length);
+                after.run();
+            }
+        }
+
+        /** A length of 0 is the end of the stream. */
+        private void pass(byte[] bytes, int length) {
+            // The end also ends the thread that delivers.
+            if (undelivered.get() == 0 && !direction.isImpaired() && (length > 0 || !delivering)) {
+                write(bytes, length);
+            } else {
+                enqueue(Arrays.copyOf(bytes, length));
             }
         }
 

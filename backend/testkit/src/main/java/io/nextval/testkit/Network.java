@@ -1,5 +1,7 @@
 package io.nextval.testkit;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 
 /**
  * Routes the Raft traffic between nodes through one {@link Link} for each ordered pair. It needs no
@@ -20,6 +23,7 @@ import java.util.Objects;
 public final class Network implements AutoCloseable {
     private final List<NodeAddress> nodes;
     private final Path directory;
+    private final @Nullable BiFunction<String, String, Tap> taps;
     private final Map<List<String>, Link> links = new HashMap<>();
     private final List<NodeAddress> attached = new ArrayList<>();
 
@@ -28,6 +32,18 @@ public final class Network implements AutoCloseable {
      * @param directory for the hosts files
      */
     public Network(List<NodeAddress> nodes, Path directory) {
+        this(nodes, directory, null);
+    }
+
+    /**
+     * @param taps gives the tap for a connection, by the ids of the node that opens it and the
+     *     other
+     */
+    public Network(
+            List<NodeAddress> nodes,
+            Path directory,
+            @Nullable BiFunction<String, String, Tap> taps) {
+        this.taps = taps;
         this.nodes = List.copyOf(nodes);
         this.directory = directory;
     }
@@ -64,7 +80,9 @@ public final class Network implements AutoCloseable {
 
     private void open(NodeAddress from, NodeAddress to) {
         InetSocketAddress proxy = new InetSocketAddress(route(from, to), to.raftPort());
-        links.put(List.of(from.id(), to.id()), new Link(proxy));
+        links.put(
+                List.of(from.id(), to.id()),
+                new Link(proxy, taps == null ? null : () -> taps.apply(from.id(), to.id())));
     }
 
     private String route(NodeAddress from, NodeAddress to) {

@@ -29,7 +29,7 @@ class LinkTest {
     @Test
     void holdsOneDirectionAndDeliversItLate() throws IOException {
         try (ServerSocket target = listen();
-                Link link = new Link(proxy);
+                Link link = new Link(proxy, null);
                 Socket client = connect();
                 Socket server = accept(target, client)) {
             link.requests().block();
@@ -51,7 +51,7 @@ class LinkTest {
     @Test
     void holdsDataWithoutPollingUntilTheConnectionIsReset() throws IOException {
         try (ServerSocket target = listen();
-                Link link = new Link(proxy);
+                Link link = new Link(proxy, null);
                 Socket client = connect();
                 Socket server = accept(target, client)) {
             link.requests().block();
@@ -75,7 +75,7 @@ class LinkTest {
     void delaysDataAndThenPassesOnTheEndOfTheStream() throws IOException {
         Duration delay = Duration.ofMillis(SILENCE_MILLIS);
         try (ServerSocket target = listen();
-                Link link = new Link(proxy);
+                Link link = new Link(proxy, null);
                 Socket client = connect();
                 Socket server = accept(target, client)) {
             link.requests().addDelay(delay);
@@ -91,7 +91,7 @@ class LinkTest {
 
     @Test
     void refusesConnectionsWhileItsTargetDoes() throws IOException {
-        try (Link link = new Link(proxy)) {
+        try (Link link = new Link(proxy, null)) {
             try (ServerSocket target = listen();
                     Socket client = connect()) {
                 accept(target, client).close();

@@ -33,7 +33,8 @@ public enum FaultKind {
     REMOVE(NONE),
     REPLACE(NONE),
     MOVE_SLOTS(NONE),
-    RENAME(NONE);
+    RENAME(NONE),
+    AT_A_MESSAGE(NONE);
 
     private final Equipment needs;
 
@@ -64,6 +65,7 @@ public enum FaultKind {
             case REPLACE -> MembershipFaults.replace(bed, random);
             case MOVE_SLOTS -> TransferFaults.moveSlots(bed, random);
             case RENAME -> TransferFaults.rename(bed, random);
+            case AT_A_MESSAGE -> TriggeredFaults.duringSuccession(bed, random);
         };
     }
 

@@ -120,13 +120,13 @@ final class NetworkFaults {
         return links;
     }
 
-    private static List<Link> bothWays(Testbed bed, List<NodeProcess> a, List<NodeProcess> b) {
+    static List<Link> bothWays(Testbed bed, List<NodeProcess> a, List<NodeProcess> b) {
         return Stream.concat(links(bed, a, b).stream(), links(bed, b, a).stream())
                 .distinct()
                 .toList();
     }
 
-    private static List<Direction> directions(List<Link> links) {
+    static List<Direction> directions(List<Link> links) {
         return links.stream().flatMap(link -> Stream.of(link.requests(), link.replies())).toList();
     }
 

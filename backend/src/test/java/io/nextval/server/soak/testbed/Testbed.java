@@ -3,6 +3,7 @@ package io.nextval.server.soak.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.soak.wire.Wire;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.FreePorts;
@@ -35,11 +36,12 @@ public final class Testbed implements AutoCloseable {
     /** For a node to start, and for the cluster to be whole again after a fault. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
 
-    /** Snapshots, purges, the replacement of dead voters and regrouping happen within seconds. */
+    /** Snapshots, purges, comparisons, voter replacement and regrouping happen within seconds. */
     private static final String[] SETTINGS = {
         "-Dnextval.raft.snapshotThreshold=300",
         "-Dnextval.raft.logPreserve=30",
         "-Dnextval.raft.regroupSeconds=3",
+        "-Dnextval.raft.compareMillis=6000",
         "-Dnextval.raft.replaceVoterAfterMillis=4000"
     };
 
@@ -52,6 +54,7 @@ public final class Testbed implements AutoCloseable {
     private final List<Integer> postgresPorts;
     private final Map<NodeProcess, FaultyMachine> machines = new HashMap<>();
     private final Map<String, LoopDisk> disks = new HashMap<>();
+    private final Wire wire = new Wire();
     private final Network network;
     private final TestCluster cluster;
     private final Quorum quorum;
@@ -69,7 +72,7 @@ public final class Testbed implements AutoCloseable {
             addresses.add(address.withData(address.data().resolve("data")));
         }
         postgresPorts = FreePorts.next(addresses.size());
-        network = new Network(addresses, directory);
+        network = new Network(addresses, directory, wire::tap);
         cluster = clusters.prepare(addresses.subList(0, size), directory, SETTINGS);
         quorum = new Quorum(size);
         victims = new Victims(cluster, quorum);
@@ -191,6 +194,10 @@ public final class Testbed implements AutoCloseable {
 
     public Network network() {
         return network;
+    }
+
+    public Wire wire() {
+        return wire;
     }
 
     public Quorum quorum() {

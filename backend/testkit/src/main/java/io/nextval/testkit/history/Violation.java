@@ -26,6 +26,8 @@ public record Violation(Kind kind, String text, List<Operation> operations) {
         WRONG_ANSWER,
         /** Replicas of a group hold different states. */
         DIVERGED,
+        /** The messages between nodes break an invariant of Raft. */
+        RAFT,
         /** A node ended without a cause, or the cluster did not recover after a fault. */
         NO_RECOVERY
     }

@@ -1,0 +1,165 @@
+package io.nextval.server.soak.schedules;
+
+import io.nextval.server.cluster.membership.Layout;
+import io.nextval.server.soak.testbed.Patience;
+import io.nextval.server.soak.wire.Trigger;
+import io.nextval.testkit.history.HistoryChecker;
+import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.testkit.history.Report;
+import io.nextval.testkit.history.SequenceRule;
+import io.nextval.testkit.history.Violation;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** Runs one {@link Plan} on a new cluster, and judges it. Used by one thread. */
+final class ScheduleRun {
+    /** The most nodes that a plan can start. */
+    static final int NODES_MAX = 6;
+
+    private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(40);
+
+    /** Long enough for an election after a repair. */
+    private static final Duration MESSAGE_LIMIT = Duration.ofMillis(900);
+
+    private static final int PROVOCATIONS_MAX = 3;
+
+    /**
+     * @param fired the points whose message came
+     * @param trace what happened at them
+     * @param checkedCommits how many commits had their quorum checked on the wire
+     */
+    record Outcome(
+            Plan plan,
+            List<Plan.Point> fired,
+            List<String> trace,
+            Report report,
+            long checkedCommits) {
+        @Override
+        public String toString() {
+            return "seed %d: %s with %d nodes%n  %s%n%s"
+                    .formatted(
+                            plan.seed(),
+                            plan.operation(),
+                            plan.nodes(),
+                            String.join("\n  ", trace),
+                            report);
+        }
+    }
+
+    private final Plan plan;
+    private final Random random;
+    private final LocalCluster cluster;
+    private final Operator operator;
+    private final HistoryRecorder history;
+    private final List<ActiveFault> faults = new ArrayList<>();
+    private final List<Plan.Point> fired = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
+
+    private ScheduleRun(Plan plan, Path directory, List<Integer> ports) {
+        this.plan = plan;
+        random = new Random(plan.seed());
+        List<String> nodes = IntStream.rangeClosed(1, plan.nodes()).mapToObj(i -> "n" + i).toList();
+        int replicas = plan.nodes() == 5 && random.nextBoolean() ? 3 : 5;
+        cluster =
+                new LocalCluster(
+                        directory,
+                        ports.subList(0, plan.nodes() + 1),
+                        new Layout(nodes, replicas, Set.of()));
+        operator = new Operator(cluster, random);
+        history =
+                new HistoryRecorder(plan.seed(), List.of(SequenceRule.ascending(Callers.SEQUENCE)));
+    }
+
+    /**
+     * @param ports {@link #NODES_MAX} free ones
+     */
+    static Outcome run(Plan plan, Path directory, List<Integer> ports) {
+        return new ScheduleRun(plan, directory, ports).run();
+    }
+
+    private Outcome run() {
+        try (cluster) {
+            cluster.layout().nodes().forEach(id -> cluster.node(id).start());
+            Callers callers = new Callers(cluster, history);
+            try (callers) {
+                expect("the first layout", cluster::hasConverged);
+                injectFaults();
+                Layout last = cluster.layout();
+                last.nodes().forEach(id -> cluster.node(id).start());
+                cluster.aimAt(new Layout(last.nodes(), last.replicas(), Set.of()));
+                long repaired = System.nanoTime();
+                expect(
+                        "the layout, and a number",
+                        () ->
+                                cluster.hasConverged()
+                                        && history.answeredSince(Callers.SEQUENCE, repaired));
+            }
+            expect("equal replicas", cluster::replicasAreEqual);
+        } catch (RuntimeException | AssertionError e) {
+            violations.add(new Violation(Violation.Kind.NO_RECOVERY, e.toString(), List.of()));
+        }
+        cluster.failures()
+                .forEach(
+                        failure ->
+                                violations.add(
+                                        new Violation(
+                                                Violation.Kind.NO_RECOVERY, failure, List.of())));
+        violations.addAll(0, cluster.wire().violations());
+        Report report =
+                HistoryChecker.check(history.history(), sequence -> RECOVERY_LIMIT, violations);
+        return new Outcome(
+                plan,
+                fired,
+                faults.stream().map(ActiveFault::toString).toList(),
+                report,
+                cluster.wire().checkedCommits());
+    }
+
+    private void expect(String what, BooleanSupplier condition) {
+        if (!Patience.within(RECOVERY_LIMIT, condition)) {
+            throw new AssertionError("waited in vain for " + what + ": " + cluster);
+        }
+    }
+
+    private void injectFaults() {
+        Runnable cause = operator.prepare(plan.operation());
+        Plan.Point previous = null;
+        try {
+            for (Plan.Point point : plan.points()) {
+                ActiveFault fault = new ActiveFault(cluster, point, random.nextLong());
+                Trigger trigger =
+                        new Trigger(point.message(), point.n(), point.delivered(), fault::cut);
+                cluster.wire().arm(trigger);
+                cause.run();
+                cause = () -> {};
+                boolean overlapping =
+                        previous != null
+                                && trigger.await(Duration.ofMillis(previous.holdMillis()))
+                                && previous.overlaps();
+                // A paused node cannot be stopped, so no fault overlaps with a kill.
+                if (!overlapping || point.fault().name().startsWith("KILL")) {
+                    faults.forEach(ActiveFault::repair);
+                }
+                for (int i = 0; !trigger.await(MESSAGE_LIMIT) && i < PROVOCATIONS_MAX; i++) {
+                    operator.provoke(point.message());
+                }
+                previous = trigger.cancel() ? point : null;
+                if (previous != null) {
+                    faults.add(fault);
+                    fired.add(point);
+                    fault.strike();
+                }
+            }
+            Patience.hold(previous == null ? 0 : previous.holdMillis());
+        } finally {
+            faults.forEach(ActiveFault::repair);
+        }
+    }
+}
