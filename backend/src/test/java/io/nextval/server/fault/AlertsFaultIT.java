@@ -11,6 +11,7 @@ import io.nextval.server.fixtures.Prometheus.Alert;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Extended;
 import io.nextval.testkit.FaultyMachine;
+import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.SmallDisk;
 import io.nextval.testkit.Sql;
@@ -63,10 +64,12 @@ class AlertsFaultIT {
     private static final Set<String> OF_THREE_NODES =
             Set.of(
                     "NextvalDown",
+                    "NextvalGroupUnreachable",
                     "NextvalManyLeaderChanges",
                     "NextvalMemberCutOff",
                     "NextvalNoLeader",
                     "NextvalNodeDown");
+    private static final Set<String> OF_CONSISTENCY = Set.of("NextvalDiverged", "NextvalWrongNode");
     private static final Pattern NAME = Pattern.compile("- alert: (\\w+)");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String DRAW_MOST = "SELECT NEXTVAL('small') FROM generate_series(1, 900)";
@@ -101,6 +104,7 @@ class AlertsFaultIT {
     void eachAlertIsFiredHere() throws IOException {
         Set<String> all = new TreeSet<>(OF_ONE_NODE);
         all.addAll(OF_THREE_NODES);
+        all.addAll(OF_CONSISTENCY);
         assertThat(NAME.matcher(Files.readString(RULES)).results().map(found -> found.group(1)))
                 .allMatch(all::contains)
                 .containsAll(all);
@@ -168,6 +172,29 @@ class AlertsFaultIT {
         assertThat(fired).isEqualTo(OF_THREE_NODES);
     }
 
+    @Test
+    @Extended
+    void aDifferentReplicaAndAWrongNodeFire() throws Exception {
+        Path programs = programs();
+        TestCluster cluster = clusters.start(3, Inconsistencies.SETTINGS);
+        Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
+        NodeProcess third = cluster.node("n3");
+        try (Prometheus prometheus = watch(programs, cluster)) {
+            assertThat(prometheus.firing()).isEmpty();
+            Inconsistencies.diverge(third, "orders");
+            await().atMost(LIMIT)
+                    .until(() -> names(prometheus.firing()).contains("NextvalDiverged"));
+
+            third.kill();
+            cluster.prepareJoin(
+                            NodeAddress.create("n0", clusters.newDirectory())
+                                    .withRaftPort(third.address().raftPort()))
+                    .start();
+            await().atMost(LIMIT)
+                    .until(() -> names(prometheus.firing()).contains("NextvalWrongNode"));
+        }
+    }
+
     /** A Prometheus that has seen all nodes, with the alerts as they are shipped, but hasty. */
     private Prometheus watch(Path programs, TestCluster cluster) throws IOException {
         String rules = Files.readString(RULES);
@@ -230,7 +257,7 @@ class AlertsFaultIT {
         node.terminate();
         node.startBy(List.of("env", "NEXTVAL_TLS_CA=" + ca));
         node.start();
-        expect(prometheus, Set.of("NextvalMemberCutOff"), () -> {});
+        expect(prometheus, Set.of("NextvalMemberCutOff", "NextvalGroupUnreachable"), () -> {});
     }
 
     private void drawAndRefuse(Prometheus prometheus, String url) throws Exception {

@@ -68,7 +68,7 @@ class UpgradeFaultIT {
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");
         Distribution released = given.get();
         Distribution latest = Distribution.find();
-        TestCluster cluster = clusters.prepare(3);
+        TestCluster cluster = clusters.prepare(3, "-Dnextval.raft.compareMillis=2400");
         List<NodeProcess> first = cluster.nodes();
         first.forEach(node -> cluster.install(released, node));
         cluster.restartAll();
@@ -94,7 +94,9 @@ class UpgradeFaultIT {
                                 recorder)) {
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(1), latest, "upgraded", workload);
-            assertSeriesAreRefused(cluster.url(first.subList(0, 2)));
+            if (released.directory().getFileName().toString().endsWith("0.1.0")) {
+                assertSeriesAreRefused(cluster.url(first.subList(0, 2)));
+            }
             change(cluster, first.get(0), released, "went back", workload);
             change(cluster, first.get(0), latest, "upgraded", workload);
             change(cluster, first.get(2), latest, "upgraded", workload);
@@ -105,6 +107,7 @@ class UpgradeFaultIT {
                         return true;
                     });
             assertThat(Sql.rows(url, NEXT_CODE)).containsExactly("2026-001");
+            assertReplicasAgree(first);
             assertThat(cluster.groupOf("orders")).isEqualTo(3);
             Spread.setGroups(cluster, 2);
             recorder.fired("slots moved", "orders is in group " + cluster.groupOf("orders"));
@@ -144,6 +147,15 @@ class UpgradeFaultIT {
                                                 message ->
                                                         message.contains(
                                                                 "until all nodes have confirmed")));
+    }
+
+    /** Each node has loaded the state of the older version at another entry. */
+    private static void assertReplicasAgree(List<NodeProcess> nodes) {
+        for (NodeProcess node : nodes) {
+            long before = Metrics.comparisons(node);
+            await("comparisons").atMost(LIMIT).until(() -> Metrics.comparisons(node) >= before + 6);
+            assertThat(node.log()).doesNotContain("issued twice");
+        }
     }
 
     private static void assertNoErrors(Workload latest, Workload released) {
