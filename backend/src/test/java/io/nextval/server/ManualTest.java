@@ -80,7 +80,8 @@ final class ManualTest {
                                     classes.add(
                                             file.getFileName().toString().replace(".java", "")));
         }
-        for (String page : List.of("architecture.md", "contributing.md", "glossary.md")) {
+        for (String page :
+                List.of("architecture.md", "contributing.md", "glossary.md", "decisions/raft.md")) {
             assertThat(matches(CLASS, prose(DOCS.resolve(page))))
                     .as(page)
                     .isNotEmpty()

@@ -26,6 +26,11 @@ class DocumentedTestsTest {
         assertNamedTestsExist(List.of(root().resolve("docs/guarantees.md")));
     }
 
+    @Test
+    void theTestsThatTheRaftDesignNamesExist() throws IOException {
+        assertNamedTestsExist(List.of(root().resolve("docs/decisions/raft.md")));
+    }
+
     private static void assertNamedTestsExist(List<Path> documents) throws IOException {
         Map<String, String> sources = testSources();
         List<String> missing = new ArrayList<>();
