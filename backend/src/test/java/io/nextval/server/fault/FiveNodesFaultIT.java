@@ -76,16 +76,14 @@ class FiveNodesFaultIT {
     @Test
     @Extended
     void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
-        Optional<Distribution> released = Distribution.released();
+        Optional<Distribution> released = Distribution.secondRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(5, "-Dnextval.raft.groups=2");
         cluster.nodes().forEach(node -> cluster.install(released.get(), node));
         cluster.restartAll();
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(1);
-        // The first release has no learners: all five of its nodes vote, and go on voting.
-        int before = hasLearners(cluster) ? 3 : 5;
-        Voters.awaitCount(cluster, before);
+        Voters.awaitCount(cluster, 3);
 
         cluster.nodes().subList(0, 4).forEach(node -> upgrade(cluster, node));
         await("the voters stay as they are while an older node runs")
@@ -95,7 +93,7 @@ class FiveNodesFaultIT {
                         () ->
                                 assertThat(Voters.groups(cluster.node("n1")))
                                         .hasSize(2)
-                                        .allMatch(group -> group.members().size() == before));
+                                        .allMatch(group -> group.members().size() == 3));
         cluster.awaitOtherLeader(0, cluster.node("n5"));
         assertThat(Sql.failure(cluster.url(), "ALTER CLUSTER SET REPLICAS 3").getSQLState())
                 .isEqualTo("NV007");
@@ -105,11 +103,6 @@ class FiveNodesFaultIT {
         cluster.killTogether(cluster.nodes().subList(1, 3));
         cluster.awaitLeaders();
         assertThat(Sql.next(cluster.url(), "orders")).isEqualTo(2);
-    }
-
-    private static boolean hasLearners(TestCluster cluster) {
-        String unknownNode = "ALTER CLUSTER REMOVE NODE n9";
-        return !"42601".equals(Sql.failure(cluster.url(), unknownNode).getSQLState());
     }
 
     private static void upgrade(TestCluster cluster, NodeProcess node) {

@@ -221,10 +221,11 @@ class MemoryFaultIT {
     @Extended
     void aDeadNodeOfAnOlderVersionDoesNotLeaveTheOthersUnprotected() throws Exception {
         Assumptions.assumeTrue(
-                Distribution.released().isPresent(), "no released version in -Dnextval.released");
+                Distribution.secondRelease().isPresent(),
+                "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(3, SMALL_HEAP, CRASH);
         NodeProcess old = cluster.node("n3");
-        cluster.install(Distribution.released().orElseThrow(), old);
+        cluster.install(Distribution.secondRelease().orElseThrow(), old);
         cluster.restartAll();
         String url = cluster.url();
         Sql.execute(url, "CREATE SEQUENCE plain");

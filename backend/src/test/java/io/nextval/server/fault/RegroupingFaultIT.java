@@ -67,8 +67,11 @@ class RegroupingFaultIT {
     @Test
     @Extended
     void slotsAndLeadersFollowOneThreeFiveAndThreeNodes() throws SQLException {
-        Optional<Distribution> released = Distribution.released();
-        assumeTrue(released.isPresent(), "no released version in -Dnextval.released");
+        Optional<Distribution> older = Distribution.secondRelease();
+        assumeTrue(older.isPresent(), "no released version in -Dnextval.released");
+        List<Driver> drivers = new ArrayList<>();
+        drivers.add(older.get().driver());
+        drivers.add(Distribution.released().orElseThrow().driver());
         TestCluster cluster = clusters.start(1, "-Dnextval.raft.regroupSeconds=3");
         // The callers know only the first node, which leaves in the end.
         String url = cluster.url();
@@ -76,8 +79,9 @@ class RegroupingFaultIT {
             Sql.execute(url, "CREATE SEQUENCE " + sequence);
         }
         List<Workload.Client> clients = new ArrayList<>();
-        for (Driver driver : List.of(DriverManager.getDriver(url), released.get().driver())) {
-            for (int i = 0; i < 4; i++) {
+        drivers.add(DriverManager.getDriver(url));
+        for (Driver driver : drivers) {
+            for (int i = 0; i < 3; i++) {
                 clients.add(
                         caller(
                                 driver.connect(url, new Properties()),

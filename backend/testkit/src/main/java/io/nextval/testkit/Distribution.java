@@ -64,6 +64,14 @@ public final class Distribution {
         return releasedDirectories().findFirst().map(Distribution::at);
     }
 
+    /**
+     * Release 5b4221f3, for tests of what only it does: it has learners but three voters per group,
+     * accounts but no memory budget, and a driver for wire protocol 4.
+     */
+    public static Optional<Distribution> secondRelease() {
+        return releasedDirectories().skip(1).findFirst().map(Distribution::at);
+    }
+
     /** The newest of the {@link #releases}. */
     public static Optional<Distribution> released() {
         return releasedDirectories().reduce((older, newer) -> newer).map(Distribution::at);

@@ -142,18 +142,15 @@ final class StateTableFaultIT {
         NodeProcess node = cluster.node("n1");
         cluster.install(release.get(), node);
         cluster.restartAll();
-        boolean withKeys =
-                !Sql.failure(cluster.url(), "SELECT number_for('none', 'key')")
-                        .toString()
-                        .contains("number_for");
-        StoredState state =
-                new StoredState(
-                        cluster.url(),
-                        withKeys
+        StoredState.Written written =
+                lacks(cluster, "number_for('none', 'key')")
+                        ? StoredState.Written.WITHOUT_KEYS
+                        : lacks(cluster, "nextcode('none')")
                                 ? StoredState.Written.WITHOUT_DATES
-                                : StoredState.Written.WITHOUT_KEYS);
-        if (withKeys) { // The first release has no dump.
-            assertCopies(state, cluster.url(), "released");
+                                : StoredState.Written.COMPLETE;
+        StoredState state = new StoredState(cluster.url(), written);
+        if (written != StoredState.Written.WITHOUT_KEYS) { // The first release has no dump.
+            assertCopies(state, cluster.url(), "released-" + written.ordinal());
         }
 
         node.terminate();
@@ -161,8 +158,16 @@ final class StateTableFaultIT {
         cluster.restart(node);
         state.assertKept("upgrade", cluster.url());
         assertMovesAndRenames(state, cluster);
-        StoredCounters.create(cluster.url());
+        if (written != StoredState.Written.COMPLETE) {
+            StoredCounters.create(cluster.url());
+        }
         StoredCounters.assertKept("counters × upgrade", cluster.url(), 0);
+    }
+
+    /** A release that lacks a function names it in the error; the others name the sequence. */
+    private static boolean lacks(TestCluster cluster, String call) {
+        String function = call.substring(0, call.indexOf('('));
+        return Sql.failure(cluster.url(), "SELECT " + call).toString().contains(function);
     }
 
     @Test
