@@ -61,6 +61,9 @@ final class GroupRemovalPlan {
         for (int i = 0; i < STEPS_MAX; i++) {
             GroupPeers next = GroupLayout.step(now, leader(), wanted, staying, this::answers);
             if (next == null) {
+                next = stepAfterTransfer();
+            }
+            if (next == null) {
                 break;
             }
             now = next;
@@ -70,6 +73,14 @@ final class GroupRemovalPlan {
         }
         return now.voters().stream().map(PeerIds::node).anyMatch(node::equals)
                 ? blocked(" has no voter other than " + node, now.learners(), false)
+                : null;
+    }
+
+    /** A leader that is to become a learner transfers leadership, and its successor continues. */
+    private @Nullable GroupPeers stepAfterTransfer() {
+        String successor = GroupLayout.leader(now, leader(), wanted, staying);
+        return answers(successor)
+                ? GroupLayout.next(now, successor, wanted, staying, this::answers)
                 : null;
     }
 

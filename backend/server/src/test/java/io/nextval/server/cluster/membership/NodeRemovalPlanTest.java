@@ -71,6 +71,14 @@ class NodeRemovalPlanTest {
     }
 
     @Test
+    void aLeaderThatBecomesALearnerIsNotListedAsAVoter() {
+        Cluster cluster = cluster(5, nodes("n5 n1 n2 n3 n4"), nodes("n1 n2 n3"), NOBODY);
+
+        assertThat(NodeRemovalPlan.of("n4", cluster).lines())
+                .contains("  the catalog: n1, n2 and n3 vote", "  group 1: n2, n3 and n5 vote");
+    }
+
+    @Test
     void oneThatIsGoneIsRemovedAsWell() {
         Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), nodes("n2"));
 
