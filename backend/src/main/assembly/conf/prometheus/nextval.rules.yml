@@ -92,8 +92,8 @@ groups:
         annotations:
           summary: A node of {{ $labels.job }} answers at the Raft address of another
           description: >-
-            The other node counts as down. `nextval status` names both. Start the absent node at another
-            address, remove it from the cluster, or correct its host name.
+            The node that owns the address counts as down. `nextval status` names both. Either move one of
+            the two nodes, or remove the owner if it is gone for good.
 
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.Link;
 import io.nextval.testkit.Network;
@@ -95,8 +94,13 @@ class ConsistencyFaultIT {
         cluster.node("n3").kill();
         NodeProcess n0 =
                 cluster.prepareJoin(
-                        NodeAddress.create("n0", clusters.newDirectory())
-                                .withRaftPort(absent.raftPort()));
+                        new NodeAddress(
+                                "n0",
+                                clusters.newDirectory().resolve("n0"),
+                                absent.clientPort(),
+                                absent.raftPort(),
+                                absent.httpPort(),
+                                absent.raftHost()));
         n0.start();
         cluster.awaitAnswering(n0);
         assertThat(Sql.next(cluster.url(List.of(n0)), "orders")).isEqualTo(2);
@@ -109,8 +113,16 @@ class ConsistencyFaultIT {
                                 node -> node.log().contains(text));
         assertReported(witness, n1, "wrong_node", text);
         assertThat(Sql.rows(cluster.url(List.of(n1)), PROBLEMS)).contains("node_down");
+        assertThat(
+                        NextvalScript.create(clusters.newDirectory(), n1.address())
+                                .output(
+                                        "status",
+                                        "nextval status " + n1.address().client() + " || true"))
+                .contains(
+                        "no answer: node n0 runs at its address", "cannot tolerate a node failure");
 
-        NodeAddress moved = absent.withRaftPort(FreePorts.next());
+        NodeAddress moved =
+                NodeAddress.create("n3", clusters.newDirectory()).withData(absent.data());
         NodeProcess n3 = clusters.launch(moved, moved.arguments());
         cluster.awaitAnswering(n3);
         await("no problem")

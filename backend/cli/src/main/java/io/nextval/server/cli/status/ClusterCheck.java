@@ -10,6 +10,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.monitoring.clusterstatus.Problem.Kind;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.wire.GroupInfo;
+import io.nextval.wire.Welcome;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ final class ClusterCheck {
                             .map(
                                     n ->
                                             CompletableFuture.supplyAsync(
-                                                    () -> ask(n, settings), threads))
+                                                    () -> ask(n, status.cluster(), settings),
+                                                    threads))
                             .toList();
             return new ClusterCheck(asked.stream().map(CompletableFuture::join).toList())
                     .onto(status);
@@ -60,9 +62,17 @@ final class ClusterCheck {
         }
     }
 
-    private static Heard ask(Node node, ClientSettings settings) {
+    /** A node is down if another one answers at its address. */
+    private static Heard ask(Node node, String cluster, ClientSettings settings) {
         try {
-            return new Heard(node.id(), NodeProbe.of(HostPort.parse(node.address()), settings));
+            NodeProbe answer = NodeProbe.of(HostPort.parse(node.address()), settings);
+            Welcome other = answer.welcome();
+            boolean sameCluster = cluster.isEmpty() || cluster.equals(other.clusterId().toString());
+            if (sameCluster && other.nodeId().equals(node.id())) {
+                return new Heard(node.id(), answer);
+            }
+            String name = "node " + other.nodeId() + (sameCluster ? "" : " of another cluster");
+            return new Heard(node.id(), name + " runs at its address");
         } catch (IOException | IllegalArgumentException e) {
             return new Heard(node.id(), String.valueOf(e.getMessage()));
         }

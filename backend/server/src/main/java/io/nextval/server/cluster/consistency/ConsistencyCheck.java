@@ -161,7 +161,7 @@ public final class ConsistencyCheck implements AutoCloseable {
         }
         findings.stream()
                 .filter(earlier -> !found.contains(earlier))
-                .forEach(earlier -> LOG.info("no longer true: {}", earlier.text()));
+                .forEach(earlier -> LOG.info("resolved: {}", earlier.text()));
         findings = List.copyOf(found);
     }
 

@@ -23,7 +23,8 @@ public record Finding(Kind kind, int group, String text) {
                 "check the node's log, and the Raft port in both directions between it and the group's voters; "
                         + MANUAL),
         WRONG_NODE(
-                "start the absent node at another address, remove it with ALTER CLUSTER REMOVE NODE, or correct its host name");
+                "the node that owns the address counts as down; either move one of the two nodes, or remove the owner if it is gone for good; "
+                        + MANUAL);
 
         private final String advice;
 
