@@ -126,6 +126,25 @@ class InterruptedChangeIT {
         }
     }
 
+    /** Ratis' joint entry still names the learner when the new leader creates its appenders. */
+    @Test
+    void aLeaderThatIsElectedDuringTheRemovalOfALearnerCanAddLearners() throws Exception {
+        try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
+            Roles roles = Roles.withLearner(nodes);
+            List.of(roles.second(), roles.third()).forEach(nodes::stop);
+            assertThatThrownBy(() -> nodes.change(now -> now.without(roles.fourth())))
+                    .isInstanceOf(IOException.class);
+            nodes.restart(roles.second());
+            GroupReplica leader = nodes.group(nodes.leader());
+            assertThat(leader.learners()).isEmpty();
+
+            nodes.change(now -> now.withLearner(roles.fourth()));
+
+            assertThat(leader.learners()).containsExactly(roles.fourth());
+            assertThat(nodes.fatal).isEmpty();
+        }
+    }
+
     /** The promoted node is the only survivor that has the latest entry. */
     @Test
     void aVoterThatMissedAPromotionElectsThePromotedNode() throws Exception {

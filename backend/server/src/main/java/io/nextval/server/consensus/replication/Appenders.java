@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes a leader's appenders, one for each follower. Any thread.
@@ -28,6 +29,9 @@ import java.util.stream.Collectors;
  * then asks for two appenders for that node, and fails because their followers are the same: the
  * group would never have a leader again. Ratis counts the acknowledgements of the second, so the
  * first is a placeholder under another name.
+ *
+ * <p>A node that only the old half has also gets a placeholder. The leader's first entry drops that
+ * half, but Ratis would keep sending to the node, and could not add it again.
  */
 final class Appenders {
     /** For each leader, the nodes that will be asked for twice. Guarded by this. */
@@ -41,9 +45,17 @@ final class Appenders {
             inBothRoles.put(state, twice);
             VoterEntries.leaveJointConfiguration(leader);
         }
-        return twice.remove(follower.getId())
+        return twice.remove(follower.getId()) || isDropped(leader, state, follower)
                 ? new Placeholder(leader, state, follower)
                 : new PipelinedAppender(leader, state, follower);
+    }
+
+    private static boolean isDropped(
+            RaftServer.Division leader, LeaderState state, FollowerInfo follower) {
+        return !state.isFollowerBootstrapping(follower)
+                && Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                        .flatMap(role -> leader.getRaftConf().getCurrentPeers(role).stream())
+                        .noneMatch(peer -> peer.getId().equals(follower.getId()));
     }
 
     private static Set<RaftPeerId> inBothRoles(RaftConfiguration configuration) {

@@ -192,6 +192,9 @@ class GroupLayoutTest {
         long added = next.voters().stream().filter(m -> !now.voters().contains(m)).count();
         long kept = next.voters().size() - added;
         assertThat(next).isNotEqualTo(now);
+        assertThat(next.voters())
+                .as("no node that is down is promoted")
+                .noneMatch(voter -> down.contains(voter) && !now.voters().contains(voter));
         assertThat(next.voters()).contains(leader);
         assertThat(added + now.voters().size() - kept <= 1).as("from %s to %s", now, next).isTrue();
         assertThat(next.voters()).noneMatch(next.learners()::contains);
