@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -150,7 +151,7 @@ final class StateTableFaultIT {
                                 : StoredState.Written.COMPLETE;
         StoredState state = new StoredState(cluster.url(), written);
         if (written != StoredState.Written.WITHOUT_KEYS) { // The first release has no dump.
-            assertCopies(state, cluster.url(), "released-" + written.ordinal());
+            assertCopies(state, cluster.url(), written.name().toLowerCase(Locale.ROOT));
         }
 
         node.terminate();
