@@ -42,6 +42,9 @@ final class LocalCluster implements AutoCloseable {
     private final ScheduledExecutorService controllers;
     private volatile Layout layout;
 
+    /** The latest change of the configuration and its outcome, for the report of a failure. */
+    private volatile String lastChange = "none";
+
     /**
      * Starts no node yet. The wanted nodes of the layout will be the first voters.
      *
@@ -97,7 +100,9 @@ final class LocalCluster implements AutoCloseable {
             GroupPeers next =
                     target.next(now, node.id(), peer -> node.raft().caughtUp(node.replica(), peer));
             if (next != null) {
+                lastChange = node.id() + " began " + next;
                 node.raft().change(node.replica(), now, next);
+                lastChange = node.id() + " committed " + next;
             } else if (!target.wanted().contains(node.id())) {
                 List<String> live =
                         target.wanted().stream()
@@ -111,7 +116,7 @@ final class LocalCluster implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             failures.add(node.id() + " refused a step of the layout: " + e.getMessage());
         } catch (IOException | IllegalStateException e) {
-            // A fault has hit the change, or the node is stopping.
+            lastChange = node.id() + " failed: " + e; // a fault hit it, or the node is stopping
         }
     }
 
@@ -233,7 +238,9 @@ final class LocalCluster implements AutoCloseable {
                                                 node.replica().leaderHint(),
                                                 node.replica().committed(),
                                                 node.replica().peers()))
-                .collect(Collectors.joining("\n    ", layout + "\n    ", ""));
+                .collect(
+                        Collectors.joining(
+                                "\n    ", layout + "\n    ", "\n    last change: " + lastChange));
     }
 
     @Override
