@@ -437,6 +437,11 @@ public final class GroupState {
         return sequence == null ? null : sequence.info(logTimeMillis);
     }
 
+    /** How many sequence ids a slot of this group has assigned. The applying thread only. */
+    public long idsAssigned(int slot) {
+        return sequences.counter(slot);
+    }
+
     /** The sequence with this name, null if there is none. The applying thread only. */
     public @Nullable SequenceInfo sequenceInfo(String schema, String name) {
         Sequence sequence = sequences.look(new SequenceName(schema, name));

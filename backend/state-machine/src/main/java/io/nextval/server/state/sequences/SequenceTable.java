@@ -285,7 +285,8 @@ public final class SequenceTable {
         return ownedRuns;
     }
 
-    long counter(int slot) {
+    /** How many ids the slot has assigned. */
+    public long counter(int slot) {
         return counters[slot];
     }
 
