@@ -37,6 +37,7 @@ public final class Client {
     private final Cluster cluster;
     private final ProgramCache programs = new ProgramCache();
     private final SequenceHandles sequences;
+    private final IdentityLookup identities;
     private final Map<DatabaseKey, DatabaseUse> databases = new ConcurrentHashMap<>();
     private volatile boolean missed;
 
@@ -52,6 +53,11 @@ public final class Client {
     Client(ClientSettings settings, Resolver resolver) {
         this.cluster = new Cluster(settings, resolver);
         this.sequences = new SequenceHandles(cluster);
+        this.identities = new IdentityLookup(cluster);
+    }
+
+    public IdentityLookup identities() {
+        return identities;
     }
 
     /** What the text means, if that is remembered. No server is asked. */
@@ -111,6 +117,9 @@ public final class Client {
         String sql = prepared.sql();
         Program program = prepared.program();
         String timeZone = timeZone(zone);
+        if (program.kind() == ProgramKind.COMMAND && !prepared.givesRows()) {
+            prepared.sequences().forEach(SequenceHandle::forgetRecentId); // dropped or renamed
+        }
         Frame reply =
                 program.kind() == ProgramKind.COMMAND
                         ? once(
@@ -215,7 +224,7 @@ public final class Client {
         Execute text =
                 new Execute(
                         -1, null, prepared.schema(), prepared.sql(), parameters, timeZone(zone));
-        return new KeyCall(cluster, prepared, text, deadline);
+        return new KeyCall(cluster, identities, prepared, text, deadline);
     }
 
     /** What applications of a database have in common, see {@link DatabaseUse}. */
@@ -337,14 +346,11 @@ public final class Client {
     }
 
     private Frame askAnyNode(Frame request, Deadline deadline) throws ClientException {
-        return answer(
-                new RetryingCall(cluster, null, request, null),
-                ClientException.NOTHING_DONE,
-                deadline);
+        return answer(new RetryingCall(cluster, null, request, null), deadline);
     }
 
-    static Frame answer(RetryingCall call, String outcome, Deadline deadline)
-            throws ClientException {
+    /** Returns the definite response to a request that changes nothing. */
+    static Frame answer(RetryingCall call, Deadline deadline) throws ClientException {
         Frame reply = call.drive(deadline);
         if (reply == null) {
             reply = call.giveUp();
@@ -353,7 +359,7 @@ public final class Client {
             Failure refusal = call.refusal();
             throw refusal != null
                     ? new ClientException(refusal)
-                    : noAnswer(deadline, call.reason(), outcome);
+                    : noAnswer(deadline, call.reason(), ClientException.NOTHING_DONE);
         }
         return reply;
     }

@@ -53,6 +53,9 @@ public final class ClientLimits {
     /** How long a {@link ClusterComparison} takes at most. */
     static final int COMPARISON_MILLIS = 5_000;
 
+    /** How long calls with a key rely on a sequence's id before they look it up again. */
+    static final long RECENT_ID_NANOS = 60_000_000_000L;
+
     /** After how long without news the topology is asked for. */
     static final int TOPOLOGY_MILLIS = 30_000;
 

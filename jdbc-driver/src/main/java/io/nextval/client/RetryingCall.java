@@ -57,6 +57,15 @@ final class RetryingCall {
 
     private static final int DOUBLINGS_MAX = 10;
 
+    /** Servers report an unknown outcome of a call with a key as this safely retryable failure. */
+    private static final String KEY_OUTCOME_UNKNOWN = "57P03";
+
+    /** Decides whether a call with a key may make another attempt. */
+    interface Guard {
+        /** Runs before each attempt of {@link #drive}, and ends the call if it throws. */
+        void beforeAttempt() throws ClientException;
+    }
+
     private final Cluster cluster;
     private final Frame request;
     private final @Nullable CombinedBatch batch;
@@ -64,6 +73,12 @@ final class RetryingCall {
 
     /** Sent instead of a {@link NumberFor} to a node whose protocol version lacks that frame. */
     private @Nullable Execute fallback;
+
+    /** Null unless this is a call with a key. */
+    private @Nullable Guard guard;
+
+    /** Gets the first attempt of a request that any node can serve. */
+    private @Nullable Node preferred;
 
     private @Nullable GroupRoute group;
     private @Nullable Exchange exchange;
@@ -110,11 +125,31 @@ final class RetryingCall {
         return offered;
     }
 
-    /** Creates a call for the number of a key, which older nodes get as {@code fallback}. */
+    /**
+     * Creates a call for the number of a key.
+     *
+     * @param fallback the text for older nodes if the request is a {@link NumberFor}, else null
+     */
     static RetryingCall ofKey(
-            Cluster cluster, GroupRoute group, NumberFor request, Execute fallback) {
+            Cluster cluster,
+            @Nullable GroupRoute group,
+            Frame request,
+            @Nullable Execute fallback,
+            Guard guard) {
         RetryingCall call = new RetryingCall(cluster, group, request, null);
         call.fallback = fallback;
+        call.guard = guard;
+        return call;
+    }
+
+    /**
+     * Creates a call that reads the state of a group. Any node can serve it, but the leader is the
+     * fastest, and gets the first attempt if it is connected.
+     */
+    static RetryingCall ofRead(Cluster cluster, @Nullable GroupRoute read, Frame request) {
+        RetryingCall call = new RetryingCall(cluster, null, request, null);
+        Node leader = read == null ? null : read.leader();
+        call.preferred = leader != null && leader.openLink() != null ? leader : null;
         return call;
     }
 
@@ -140,6 +175,9 @@ final class RetryingCall {
     @Nullable Frame drive(Deadline deadline) throws ClientException {
         deadline.count();
         while (true) {
+            if (exchange == null && guard != null) {
+                guard.beforeAttempt();
+            }
             Exchange sent = exchange != null ? exchange : send(deadline, false);
             if (sent != null) {
                 sent.away = false;
@@ -211,6 +249,11 @@ final class RetryingCall {
         return uncertain || (sent != null && !(sent.lost() instanceof NotSent));
     }
 
+    /** Returns whether an attempt before the current or last one may have been executed. */
+    boolean earlierAttemptUnknown() {
+        return uncertain;
+    }
+
     /** Returns why there is no response yet. */
     String reason() {
         String unreachable = cluster.unreachable();
@@ -257,7 +300,9 @@ final class RetryingCall {
         if (attempts > 1 && (group == null || group.leader() == null) && !hasConnectedMember()) {
             cluster.discovery().refresh(null, deadline);
         }
-        Node to = cluster.pick(group, attempts++, unreachable);
+        Node to = preferred != null ? preferred : cluster.pick(group, attempts, unreachable);
+        preferred = null;
+        attempts++;
         node = to;
         try {
             Link link = to.link(deadline);
@@ -322,7 +367,9 @@ final class RetryingCall {
         noLeader = "";
         if (reply instanceof Failure failure) {
             steppedDown = !uncertain && failure.retry() == Retry.UNKNOWN;
-            uncertain |= steppedDown;
+            uncertain |=
+                    steppedDown
+                            || (guard != null && failure.sqlState().equals(KEY_OUTCOME_UNKNOWN));
             refusal = failure;
             reason = node + ": " + failure.message();
         } else if (reply instanceof Redirect redirect) {

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * again when it hears that the CACHE is gone.
  */
 public final class SequenceHandle implements BlockSource {
-    static final long UNKNOWN = -1;
+    static final long UNKNOWN = SequenceIdentity.UNKNOWN;
+
+    private record Observation(long id, long nanos) {}
 
     private final Cluster cluster;
     private final String schema;
@@ -30,6 +32,9 @@ public final class SequenceHandle implements BlockSource {
     private final Combiner combiner = new Combiner(this);
     private final BlockTaker blocks;
     private volatile long id = UNKNOWN;
+
+    /** The id that a {@link KeyCall} last saw under this name. */
+    private volatile @Nullable Observation observed;
 
     SequenceHandle(Cluster cluster, String schema, String name, int slot, BlockCache shared) {
         this.cluster = cluster;
@@ -141,6 +146,23 @@ public final class SequenceHandle implements BlockSource {
         if (id != granted) {
             id = granted;
         }
+    }
+
+    /** Returns an id that the name had a short time ago, or {@link #UNKNOWN}. */
+    long recentId() {
+        Observation last = observed;
+        return last != null && System.nanoTime() - last.nanos < ClientLimits.RECENT_ID_NANOS
+                ? last.id
+                : UNKNOWN;
+    }
+
+    void setRecentId(long seen) {
+        observed =
+                seen == SequenceIdentity.MISSING ? null : new Observation(seen, System.nanoTime());
+    }
+
+    void forgetRecentId() {
+        observed = null;
     }
 
     /** Values of the sequence with this id were drawn directly; before they are handed out. */

@@ -29,6 +29,13 @@ public record Execute(
      */
     public static final String EACH = "CREATE EACH SEQUENCE";
 
+    /**
+     * In place of a text, as a query: the only parameter is the name of a sequence in the frame's
+     * schema. The result is one row with the id of that sequence, or 0 if there is none, and the
+     * number of ids that the name's slot has assigned. Older servers answer 42601.
+     */
+    public static final String IDENTIFY = "IDENTIFY SEQUENCE";
+
     /** The time zone of a frame that names none. */
     public static final String UTC = "UTC";
 

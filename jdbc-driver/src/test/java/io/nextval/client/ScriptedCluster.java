@@ -184,6 +184,9 @@ public final class ScriptedCluster implements Closeable {
         if (request instanceof Compile compile) {
             return ScriptedCompiler.compile(compile);
         }
+        if (request instanceof Execute query && query.sql().equals(Execute.IDENTIFY)) {
+            return identify(String.valueOf(query.parameters().get(0)));
+        }
         if (request instanceof Execute query && query.ticket() == null) {
             Matcher call = CALL.matcher(query.sql());
             if (call.find()) {
@@ -210,6 +213,15 @@ public final class ScriptedCluster implements Closeable {
                 ticket.registration() + "/" + ticket.call(), key -> apply(request));
     }
 
+    private Frame identify(String name) {
+        Counter counter = counters.get(name);
+        return new Result(
+                List.of(new ResultColumn("id", "int8"), new ResultColumn("ids_assigned", "int8")),
+                List.of(List.of(counter == null ? 0 : counter.id, lastId)),
+                -1,
+                List.of());
+    }
+
     private Frame numberFor(NumberFor request) {
         Counter counter = counters.get(request.name());
         if (request.group() != owner) {
@@ -218,7 +230,7 @@ public final class ScriptedCluster implements Closeable {
         return counter == null
                 ? missing('"' + request.name() + '"')
                 : keys.computeIfAbsent(
-                        request.name() + "/" + request.key(), key -> grant(counter, 1, true));
+                        counter.id + "/" + request.key(), key -> grant(counter, 1, true));
     }
 
     private static Ticket ticket(Frame request) {

@@ -27,7 +27,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Numbers, keys and accounts of the {@link RenamedSequence}. A client takes "does not exist" as a
- * definite no, and tries the other name.
+ * definite no, and tries the other name. It also repeats a call with a key whose outcome is unknown
+ * because its reply was lost during a rename.
  *
  * <p>All tries of a draw are one operation on one sequence of the history. So the checker holds the
  * guarantees across the names, a number that was drawn despite a no is a gap, and a sequence that
@@ -35,6 +36,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class RenameLoad implements Load {
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(60);
+    private static final String RENAMED_IN_DOUBT = "may have been renamed or dropped";
 
     private final Map<Long, String> keysOfSettled = new ConcurrentHashMap<>();
     private final AtomicLong keys = new AtomicLong();
@@ -98,8 +100,10 @@ final class RenameLoad implements Load {
             try {
                 return session.one("SELECT " + function.replace("%s", name), parameters);
             } catch (SQLException e) {
-                if (!RenamedSequence.UNDEFINED.equals(e.getSQLState())
-                        || System.nanoTime() - end > 0) {
+                boolean renamed =
+                        RenamedSequence.UNDEFINED.equals(e.getSQLState())
+                                || String.valueOf(e.getMessage()).contains(RENAMED_IN_DOUBT);
+                if (!renamed || System.nanoTime() - end > 0) {
                     throw e;
                 }
             }

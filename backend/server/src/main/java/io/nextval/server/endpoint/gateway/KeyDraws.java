@@ -6,8 +6,9 @@ import io.nextval.client.Deadline;
 import io.nextval.client.KeyCall;
 import io.nextval.wire.Result;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Sends the {@code number_for} calls of several sessions in one write, from one thread. */
@@ -31,22 +32,26 @@ final class KeyDraws {
     }
 
     private static void pipeline(List<PendingDraw> draws, long timeoutNanosMin) {
-        List<PendingDraw> sent = new ArrayList<>(draws.size());
-        List<KeyCall> calls = new ArrayList<>(draws.size());
+        // All deadlines start before the first call can wait, so that the waits do not add up.
+        Map<PendingDraw, KeyCall> calls = new LinkedHashMap<>();
         for (PendingDraw draw : draws) {
             try {
-                KeyCall call =
-                        draw.keyCall(Deadline.after(Math.max(timeoutNanosMin, draw.leftNanos())));
-                call.enqueue();
-                calls.add(call);
-                sent.add(draw);
+                long nanos = Math.max(timeoutNanosMin, draw.leftNanos());
+                calls.put(draw, draw.keyCall(Deadline.after(nanos)));
             } catch (ClientException e) {
                 draw.fail(e);
             }
         }
-        calls.forEach(KeyCall::flush);
-        for (int i = 0; i < calls.size(); i++) {
-            await(calls.get(i), sent.get(i));
+        calls.forEach((draw, call) -> enqueue(call, draw));
+        calls.values().forEach(KeyCall::flush);
+        calls.forEach((draw, call) -> await(call, draw));
+    }
+
+    private static void enqueue(KeyCall call, PendingDraw draw) {
+        try {
+            call.enqueue();
+        } catch (ClientException e) {
+            draw.fail(e);
         }
     }
 

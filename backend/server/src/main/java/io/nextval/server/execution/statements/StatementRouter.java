@@ -89,6 +89,7 @@ public final class StatementRouter implements AutoCloseable {
     private final KeyParts parts;
     private final CounterParts counterParts;
     private final DropWarnings drops;
+    private final IdentifyStatement identities;
 
     /**
      * Creates a router.
@@ -113,6 +114,7 @@ public final class StatementRouter implements AutoCloseable {
         this.parts = new KeyParts(view);
         this.counterParts = new CounterParts(view, parsers);
         this.drops = new DropWarnings(view, parsers);
+        this.identities = new IdentifyStatement(view);
         this.cluster = new ClusterStatements(view);
         this.accounts = new AccountStatements(view);
     }
@@ -245,6 +247,8 @@ public final class StatementRouter implements AutoCloseable {
     public Outcome execute(Execute request, ClientInfo client) {
         if (request.sql().equals(Execute.EACH)) {
             return each(request, client);
+        } else if (request.sql().equals(Execute.IDENTIFY)) {
+            return identities.execute(request);
         }
         try {
             Reading reading = cache.parse(request.sql());
