@@ -178,36 +178,48 @@ public final class Client {
     }
 
     /**
-     * The numbers of several keys, which are all sent before the first answer is awaited. Stops at
-     * the first that fails, and throws only if nothing came before it: who asks for it again gets
-     * the same.
+     * Requests the numbers of several keys, which are all sent before the first reply is awaited.
+     * The calls are independent, so those after a failure may succeed.
+     *
+     * @return the outcomes of the first calls, at least one; the other calls were not sent
      */
-    public List<Result> numbersOfKeys(
+    public List<KeyOutcome> numbersOfKeys(
             List<PreparedProgram> prepared,
             List<List<@Nullable Object>> parameters,
             ZoneId zone,
-            Deadline deadline)
-            throws ClientException {
+            Deadline deadline) {
         List<KeyCall> calls = new ArrayList<>();
-        List<Result> results = new ArrayList<>();
+        List<KeyOutcome> outcomes = new ArrayList<>();
+        ClientException unsent = null;
         try {
-            for (int i = 0; i < prepared.size(); i++) {
-                KeyCall call = keyCall(prepared.get(i), parameters.get(i), zone, deadline);
-                calls.add(call);
-                call.enqueue();
+            try {
+                for (int i = 0; i < prepared.size() && (i == 0 || !deadline.isOver()); i++) {
+                    KeyCall call = keyCall(prepared.get(i), parameters.get(i), zone, deadline);
+                    call.enqueue();
+                    calls.add(call);
+                }
+            } catch (ClientException e) {
+                unsent = e;
             }
             calls.forEach(KeyCall::flush);
             for (KeyCall call : calls) {
-                results.add(call.await());
-            }
-        } catch (ClientException e) {
-            if (results.isEmpty()) {
-                throw e;
+                outcomes.add(outcome(call, deadline));
             }
         } finally {
-            calls.subList(results.size(), calls.size()).forEach(KeyCall::abandon);
+            calls.subList(outcomes.size(), calls.size()).forEach(KeyCall::abandon);
         }
-        return results;
+        if (unsent != null) {
+            outcomes.add(new KeyOutcome.Failed(unsent));
+        }
+        return outcomes;
+    }
+
+    private static KeyOutcome outcome(KeyCall call, Deadline deadline) {
+        try {
+            return new KeyOutcome.Answered(deadline.isOver() ? call.collect() : call.await());
+        } catch (ClientException e) {
+            return new KeyOutcome.Failed(e);
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.nextval.routing;
 
 import org.jspecify.annotations.Nullable;
 
+import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -9,6 +10,7 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLNonTransientException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientException;
+import java.util.Objects;
 
 /**
  * Errors of the wrapping driver. One of the cluster must not look like one of the database's
@@ -80,6 +82,9 @@ public final class RoutingErrors {
 
     /** What the cluster reports, for who holds a connection of a database. */
     public static SQLException ofCluster(SQLException e) {
+        if (e instanceof BatchUpdateException batch) {
+            return ofBatch(batch);
+        }
         String state = e.getSQLState();
         String own = e instanceof SQLTimeoutException ? state : state(state);
         if (own == null) {
@@ -89,6 +94,24 @@ public final class RoutingErrors {
         return UNKNOWN_OUTCOME.equals(state)
                 ? new SQLNonTransientException(text, own, e)
                 : new SQLTransientException(text, own, e);
+    }
+
+    /** Keeps the update counts. Pools also inspect the chained exceptions, so those change too. */
+    private static SQLException ofBatch(BatchUpdateException e) {
+        SQLException batch =
+                new BatchUpdateException(
+                        e.getMessage(),
+                        Objects.requireNonNullElse(state(e.getSQLState()), e.getSQLState()),
+                        e.getErrorCode(),
+                        e.getLargeUpdateCounts(),
+                        e.getCause());
+        for (SQLException next = e.getNextException();
+                next != null;
+                next = next.getNextException()) {
+            String own = Objects.requireNonNullElse(state(next.getSQLState()), next.getSQLState());
+            batch.setNextException(new SQLException(next.getMessage(), own, next.getCause()));
+        }
+        return batch;
     }
 
     /** Another state that pools take no notice of, or null if it is none of theirs. */

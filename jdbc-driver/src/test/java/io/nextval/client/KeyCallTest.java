@@ -274,7 +274,7 @@ class KeyCallTest {
             keys.add(Collections.singletonList("key " + i));
         }
 
-        List<Result> results =
+        List<KeyOutcome> results =
                 client.numbersOfKeys(
                         Collections.nCopies(count, program),
                         keys,
@@ -283,7 +283,9 @@ class KeyCallTest {
 
         assertThat(results)
                 .isEqualTo(
-                        LongStream.rangeClosed(1, count).mapToObj(number -> row(number)).toList());
+                        LongStream.rangeClosed(1, count)
+                                .mapToObj(number -> new KeyOutcome.Answered(row(number)))
+                                .toList());
         assertThat(seen.get()).isGreaterThan(count);
         assertThat(cluster.last("orders")).isEqualTo(count);
     }

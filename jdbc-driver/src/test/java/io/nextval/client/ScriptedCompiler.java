@@ -31,6 +31,7 @@ final class ScriptedCompiler {
     private static final Pattern ITEM =
             Pattern.compile("(.+?)(?:::(\\w+))?(?: as (\\w+))?", Pattern.DOTALL);
     private static final Pattern CALL = Pattern.compile("(\\w+)\\((?:'([\\w.]+)'|(\\?))?(.*)\\)");
+    private static final Pattern KEYED = Pattern.compile("select number_for\\('(\\w+)', \\?\\)");
     private static final Pattern DDL =
             Pattern.compile("(create|drop|alter) (sequence|schema) (?:if exists )?(\\w+).*");
     private static final Pattern SET = Pattern.compile("(?i)set (\\w+)(?: =| to) '?([^']*)'?");
@@ -57,6 +58,13 @@ final class ScriptedCompiler {
     }
 
     private Frame compile() {
+        Matcher keyed = KEYED.matcher(sql);
+        if (keyed.matches()) {
+            ColumnSource key = new ColumnSource.Argument(parameter("text"));
+            ColumnSource number = new ColumnSource.NumberOfKey(sequence(keyed.group(1)), key);
+            columns.add(new ProgramColumn("number_for", "int8", number));
+            return program(ProgramKind.QUERY, "SELECT", slot(keyed.group(1)), List.of());
+        }
         if (sql.startsWith("select")) {
             select();
             return nameParameters.isEmpty()

@@ -189,8 +189,14 @@ class SeveralSequencesTest {
             sql.statement.addBatch("select nextval('" + name + "')");
         }
         SqlProbe.assertFails("53000", sql.statement::executeBatch)
-                .hasMessageEndingWith(
-                        "too busy; the statement had already drawn 2 numbers of public.a");
+                .hasMessageStartingWith("statement 2 of the batch: too busy")
+                .hasFieldOrPropertyWithValue("updateCounts", new int[] {-2, -3, -2});
+        try (ResultSet keys = sql.statement.getGeneratedKeys()) {
+            for (long number = 1; number <= 2; number++) {
+                assertThat(keys.next()).isTrue();
+                assertThat(keys.getLong(1)).isEqualTo(number);
+            }
+        }
     }
 
     @Test

@@ -4,12 +4,13 @@ import static java.sql.Statement.SUCCESS_NO_INFO;
 import static java.util.Objects.requireNonNull;
 
 import io.nextval.client.ClientException;
+import io.nextval.client.KeyOutcome;
 import io.nextval.client.PreparedProgram;
 import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.ListedRows;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.jdbc.values.Warnings;
-import io.nextval.wire.Result;
+import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ import java.util.List;
 /**
  * One execution of a statement's batch, step by step. For the statement's thread; only {@link
  * #cancel} may come from another.
+ *
+ * <p>No step begins after a failure. But a step can consist of many statements, which the cluster
+ * executes independently, so the batch reports the outcome of each statement of its last step.
  */
 final class BatchRun {
     /** Keys whose numbers are asked for before the first answer is there. */
@@ -33,7 +37,9 @@ final class BatchRun {
     private final long[] counts;
     private final KeyRows keyRows;
     private final CreationRows creations = new CreationRows();
+    private final BatchFailures failures;
     private volatile boolean cancelled;
+    private boolean connectionFailed;
 
     /**
      * @param keyRows gets the numbers that are drawn
@@ -44,19 +50,21 @@ final class BatchRun {
         this.entries = entries;
         this.counts = new long[entries.size()];
         this.keyRows = keyRows;
+        this.failures = new BatchFailures(entries, counts);
     }
 
     /** Returns the update counts. */
     long[] run() throws SQLException {
         int done = 0;
         try {
-            while (done < counts.length) {
+            while (done < counts.length && failures.isEmpty()) {
                 done = step(done);
             }
         } catch (SQLException e) {
-            boolean begun = done > 0 && entries.get(done - 1).isFollowed();
-            throw Errors.batch(
-                    e, StatementBatch.counts(entries, Arrays.copyOf(counts, done)), begun);
+            failures.add(done, e, false);
+        }
+        if (!failures.isEmpty()) {
+            throw failures.exception(done);
         }
         return StatementBatch.counts(entries, counts);
     }
@@ -69,7 +77,7 @@ final class BatchRun {
 
     /**
      * Executes the next statement, or the next ones as far as they only draw or create sequences;
-     * how many are done.
+     * returns the index after them. Throws only if the first of them is the one to report.
      */
     private int step(int from) throws SQLException {
         statement.checkOpen();
@@ -100,15 +108,25 @@ final class BatchRun {
             for (StatementBatch.Entry draw : draws) {
                 statement.programs().announce(connection.session(), requireNonNull(draw.program()));
             }
-            StatementBatch.draw(
-                    connection.client(), connection.session(), draws, keyRows, statement.deadline);
+            BatchDraws requests =
+                    new BatchDraws(
+                            connection.client(), connection.session(), draws, statement.deadline);
+            for (BatchDraws.Failure failure : requests.draw(counts, from, keyRows)) {
+                fail(failure.entry(), failure.program(), failure.error());
+            }
         } catch (ClientException e) {
             throw statement.translated(NamePositions.placed(e, program));
         } finally {
             statement.end();
         }
-        Arrays.fill(counts, from, next, SUCCESS_NO_INFO);
         return next;
+    }
+
+    /** Records the error of one statement of a step. */
+    private void fail(int entry, PreparedProgram program, ClientException e) {
+        SQLException error = statement.errorOf(NamePositions.placed(e, program));
+        connectionFailed = connectionFailed || statement.reportIfFatal(error);
+        failures.add(entry, error, e.retry() == Retry.UNKNOWN);
     }
 
     /** Executes as many of these as can be without more to tell; how many. */
@@ -129,9 +147,9 @@ final class BatchRun {
     }
 
     /**
-     * Asks for the numbers of this key and of the next ones together; how many statements are done.
-     * The first key goes alone, since a server may have to read the text; what follows is then
-     * served in its order.
+     * Asks for the numbers of this key and of the next ones together; returns the index after those
+     * that were attempted. The first key goes alone, since a server may have to read the text; what
+     * follows is then served in its order.
      */
     private int numbersOfKeys(int from, StatementBatch.Entry first) throws SQLException {
         List<PreparedProgram> programs = new ArrayList<>();
@@ -148,7 +166,7 @@ final class BatchRun {
         beginStep();
         try {
             statement.programs().announce(connection.session(), programs.get(0));
-            List<Result> results =
+            List<KeyOutcome> outcomes =
                     connection
                             .client()
                             .numbersOfKeys(
@@ -156,13 +174,16 @@ final class BatchRun {
                                     parameters,
                                     connection.session().zone(),
                                     statement.deadline);
-            for (int i = 0; i < results.size(); i++) {
-                keyRows.add(programs.get(i), new ListedRows(results.get(i).rows()));
-
-                statement.warnOfKey(results.get(i).notices());
-                counts[from + i] = SUCCESS_NO_INFO;
+            for (int i = 0; i < outcomes.size(); i++) {
+                if (outcomes.get(i) instanceof KeyOutcome.Answered answered) {
+                    keyRows.add(programs.get(i), new ListedRows(answered.result().rows()));
+                    statement.warnOfKey(answered.result().notices());
+                    counts[from + i] = SUCCESS_NO_INFO;
+                } else if (outcomes.get(i) instanceof KeyOutcome.Failed failed) {
+                    fail(from + i, programs.get(i), failed.error());
+                }
             }
-            return from + results.size();
+            return from + outcomes.size();
         } catch (ClientException e) {
             throw statement.translated(NamePositions.placed(e, programs.get(0)));
         } finally {
@@ -246,9 +267,15 @@ final class BatchRun {
         if (drawn == null) {
             throw Errors.closed("statement");
         }
-        List<List<@Nullable Object>> all = drawn.readAll();
-        if (StatementBatch.draws(program)) {
-            keyRows.add(program, new ListedRows(all));
+        List<List<@Nullable Object>> all = new ArrayList<>();
+        try {
+            while (drawn.next()) {
+                all.add(drawn.cells());
+            }
+        } finally {
+            if (StatementBatch.draws(program)) {
+                keyRows.add(program, new ListedRows(all)); // also the rows before an error
+            }
         }
         return SUCCESS_NO_INFO;
     }

@@ -327,8 +327,8 @@ abstract class StatementBase extends StatementSettings {
     }
 
     /**
-     * Executes the batch and empties it. Stops at the first statement that fails, or that would
-     * only return rows. The query timeout holds for each request.
+     * Executes the batch and empties it. Sends nothing more after a statement has failed, or would
+     * only return rows; see {@link BatchFailures}. The query timeout holds for each request.
      */
     @Override
     public long[] executeLargeBatch() throws SQLException {
@@ -400,11 +400,18 @@ abstract class StatementBase extends StatementSettings {
     final SQLException translated(ClientException e) {
         TextRun run = text;
         SQLException error = errorOf(run == null ? e : e.within(run.start(), run.done()));
-        String state = String.valueOf(error.getSQLState());
-        if (state.startsWith("08") && !connection.isClosed()) {
+        boolean unused = reportIfFatal(error);
+        return error;
+    }
+
+    /** Notifies the connection's owner, and returns true, if the error ends the connection. */
+    final boolean reportIfFatal(SQLException error) {
+        boolean fatal =
+                String.valueOf(error.getSQLState()).startsWith("08") && !connection.isClosed();
+        if (fatal) {
             failed(error);
         }
-        return error;
+        return fatal;
     }
 
     /** The connection is of no use any more. */
@@ -412,7 +419,7 @@ abstract class StatementBase extends StatementSettings {
         connection.owner().failed(error);
     }
 
-    private SQLException errorOf(ClientException e) {
+    final SQLException errorOf(ClientException e) {
         if (e.retry() != Retry.NEVER) {
             if (deadline.isCancelled()) {
                 return connection.isClosed() ? Errors.aborted(e) : Errors.cancelled(e);

@@ -1,22 +1,9 @@
 package io.nextval.jdbc.connection;
 
-import static java.util.Objects.requireNonNull;
 
-import io.nextval.client.Client;
-import io.nextval.client.ClientException;
-import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
-import io.nextval.client.SequenceHandle;
-import io.nextval.jdbc.rows.ComputedRows;
-import io.nextval.jdbc.rows.Evaluation;
-import io.nextval.jdbc.rows.GrantedRows;
-import io.nextval.jdbc.rows.KeyRows;
-import io.nextval.jdbc.rows.Progress;
-import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.routing.Statements;
-import io.nextval.wire.Granted;
-import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.ColumnSource;
 import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
@@ -24,14 +11,9 @@ import io.nextval.wire.program.ProgramKind;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
 /**
  * The statements that are to be executed together, in order. Statements in a row that only draw
@@ -100,33 +82,6 @@ final class StatementBatch {
         }
     }
 
-    private static final class Wanted {
-        final SequenceHandle sequence;
-        long count;
-        @Nullable Granted granted;
-
-        Wanted(SequenceHandle sequence) {
-            this.sequence = sequence;
-        }
-    }
-
-    /** One statement, or several that are the same. */
-    private static final class Part {
-        final Evaluation evaluation;
-        final int statements;
-        final long rows;
-
-        /** Where its values begin among those that are wanted of each of its sequences. */
-        final long[] firsts;
-
-        Part(Evaluation evaluation, int statements, long rows, long[] firsts) {
-            this.evaluation = evaluation;
-            this.statements = statements;
-            this.rows = rows;
-            this.firsts = firsts;
-        }
-    }
-
     private List<Entry> entries = new ArrayList<>();
 
     void add(Entry entry) throws SQLException {
@@ -158,8 +113,8 @@ final class StatementBatch {
         int texts = 0;
         long sum = 0;
         for (int i = 0; i < counts.length; i++) {
-            boolean unknown = sum < 0 || counts[i] < 0;
-            sum = unknown ? Statement.SUCCESS_NO_INFO : sum + counts[i];
+            // EXECUTE_FAILED is less than SUCCESS_NO_INFO, so it prevails.
+            sum = sum < 0 || counts[i] < 0 ? Math.min(sum, counts[i]) : sum + counts[i];
             if (!entries.get(i).followed) {
                 ofTexts[texts++] = sum;
                 sum = 0;
@@ -203,130 +158,5 @@ final class StatementBatch {
         ProgramKind kind = program.program().kind();
         return (kind == ProgramKind.QUERY || kind == ProgramKind.ROWS)
                 && program.firstWrite() == null;
-    }
-
-    /** Draws for all of these, which only draw; one request for each sequence. */
-    static void draw(
-            Client client, Session session, List<Entry> draws, KeyRows keys, Deadline deadline)
-            throws SQLException, ClientException {
-        List<Part> parts = new ArrayList<>();
-        Map<SequenceRef, Wanted> wanted = new LinkedHashMap<>();
-        Set<SequenceRef> found = new HashSet<>();
-        for (int i = 0; i < draws.size(); i += parts.get(parts.size() - 1).statements) {
-            Entry draw = draws.get(i);
-            PreparedProgram program = requireNonNull(draw.program);
-            Evaluation evaluation = new Evaluation(client, session, program, draw.parameters);
-            int statements = same(draws, i);
-            long rows = evaluation.rowCount(0) * statements;
-            if (rows > 0) {
-                check(evaluation, found, deadline);
-            }
-            long[] firsts = want(evaluation, rows, wanted);
-            parts.add(new Part(evaluation, statements, rows, firsts));
-        }
-        draw(wanted, deadline);
-        remember(session, parts, wanted);
-        for (Part part : parts) {
-            keys.add(
-                    part.evaluation.program(),
-                    ComputedRows.of(part.evaluation, rows(part, wanted), deadline));
-        }
-    }
-
-    /**
-     * How many statements from here on are the same draw of one value, in which no parameter has a
-     * say: a long batch of them takes no more memory than one.
-     */
-    private static int same(List<Entry> draws, int from) {
-        PreparedProgram program = requireNonNull(draws.get(from).program);
-        int end = from + 1;
-        if (program.shape() == PreparedProgram.Shape.ONE_VALUE) {
-            while (end < draws.size() && draws.get(end).program == program) {
-                end++;
-            }
-        }
-        return end - from;
-    }
-
-    private static void check(Evaluation evaluation, Set<SequenceRef> found, Deadline deadline)
-            throws SQLException, ClientException {
-        evaluation.checkValues();
-        List<SequenceRef> sequences = evaluation.program().program().sequences();
-        if (sequences.size() > 1 && found.addAll(sequences)) {
-            evaluation.checkSequences(deadline);
-        }
-    }
-
-    /** Adds what some rows want; where their values begin among those of each sequence. */
-    private static long[] want(Evaluation evaluation, long rows, Map<SequenceRef, Wanted> wanted)
-            throws SQLException {
-        PreparedProgram program = evaluation.program();
-        long[] firsts = new long[program.sequences().size()];
-        for (int i = 0; i < firsts.length; i++) {
-            SequenceHandle sequence = evaluation.handle(i);
-            Wanted of = wanted.computeIfAbsent(evaluation.ref(i), ref -> new Wanted(sequence));
-            firsts[i] = of.count;
-            long more = GrantedRows.product(rows, program.drawsPerRow(i));
-            if (of.count > Long.MAX_VALUE - more) {
-                throw Errors.outOfRange("the batch draws more than " + Long.MAX_VALUE + " values");
-            }
-            of.count += more;
-        }
-        return firsts;
-    }
-
-    private static GrantedRows rows(Part part, Map<SequenceRef, Wanted> wanted)
-            throws SQLException {
-        @Nullable Granted[] grants = new Granted[part.firsts.length];
-        for (int i = 0; i < grants.length; i++) {
-            grants[i] = requireNonNull(wanted.get(part.evaluation.ref(i))).granted;
-        }
-        return new GrantedRows(part.evaluation, grants, part.firsts, part.rows, false);
-    }
-
-    private static void draw(Map<SequenceRef, Wanted> wanted, Deadline deadline)
-            throws ClientException {
-        Progress progress = new Progress();
-        for (Map.Entry<SequenceRef, Wanted> each : wanted.entrySet()) {
-            Wanted of = each.getValue();
-            if (of.count > 0) {
-                try {
-                    of.granted = granted(of, deadline);
-                } catch (ClientException e) {
-                    throw progress.explain(e);
-                }
-                progress.drew(each.getKey(), of.count);
-            }
-        }
-    }
-
-    private static Granted granted(Wanted wanted, Deadline deadline) throws ClientException {
-        return wanted.count == 1
-                ? new Granted(0, wanted.sequence.next(deadline), 1, 0, null)
-                : wanted.sequence.next(wanted.count, deadline);
-    }
-
-    /** As if the statements had been executed one after the other. */
-    private static void remember(
-            Session session, List<Part> parts, Map<SequenceRef, Wanted> wanted) {
-        wanted.forEach((sequence, of) -> remember(session, sequence, of));
-        for (int i = parts.size() - 1; i >= 0; i--) {
-            Evaluation evaluation = parts.get(i).evaluation;
-            List<ProgramColumn> columns = evaluation.program().steps();
-            for (int c = columns.size() - 1; c >= 0 && parts.get(i).rows > 0; c--) {
-                if (columns.get(c).source() instanceof ColumnSource.NextOf next) {
-                    SequenceRef last = evaluation.ref(next.sequence());
-                    remember(session, last, requireNonNull(wanted.get(last)));
-                    return;
-                }
-            }
-        }
-    }
-
-    private static void remember(Session session, SequenceRef sequence, Wanted of) {
-        Granted granted = of.granted;
-        if (granted != null) {
-            session.numbers().drew(sequence, granted.value(granted.count() - 1));
-        }
     }
 }

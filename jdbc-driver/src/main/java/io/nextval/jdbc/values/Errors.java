@@ -211,22 +211,24 @@ public final class Errors {
                 false);
     }
 
-    /**
-     * What stopped a batch, and what came of the statements before.
-     *
-     * @param begun whether it was in the middle of a text with several statements
-     */
-    public static BatchUpdateException batch(SQLException cause, long[] counts, boolean begun) {
+    /** The error of a batch, with the SQLSTATE of its cause. */
+    public static BatchUpdateException batch(String message, SQLException cause, long[] counts) {
         return new BatchUpdateException(
-                "statement "
-                        + (counts.length + 1)
-                        + " of the batch"
-                        + (begun ? ", which was executed in part: " : ": ")
-                        + cause.getMessage(),
-                cause.getSQLState(),
-                cause.getErrorCode(),
-                counts,
-                cause);
+                message, cause.getSQLState(), cause.getErrorCode(), counts, cause);
+    }
+
+    /**
+     * The message for a statement of a batch.
+     *
+     * @param statement counted from 1
+     * @param begun whether it failed in the middle of a text with several statements
+     */
+    public static String inBatch(int statement, boolean begun, SQLException cause) {
+        return "statement "
+                + statement
+                + " of the batch"
+                + (begun ? ", which was executed in part: " : ": ")
+                + cause.getMessage();
     }
 
     /** A statement of a batch that would return rows without drawing anything. */

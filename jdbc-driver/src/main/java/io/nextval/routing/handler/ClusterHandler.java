@@ -6,9 +6,11 @@ import io.nextval.routing.text.Route;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Method;
+import java.sql.BatchUpdateException;
 import java.sql.CallableStatement;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.Arrays;
 
 /** A prepared statement that the cluster runs. */
 final class ClusterHandler extends Handler {
@@ -60,6 +62,12 @@ final class ClusterHandler extends Handler {
             }
             return ResultHandler.wrap(result, (PreparedStatement) proxy);
         } catch (SQLException e) {
+            if (draws
+                    && e instanceof BatchUpdateException batch
+                    && Arrays.stream(batch.getUpdateCounts())
+                            .anyMatch(count -> count != PreparedStatement.EXECUTE_FAILED)) {
+                connection.cluster().drewLast(true);
+            }
             throw RoutingErrors.ofCluster(e);
         }
     }
