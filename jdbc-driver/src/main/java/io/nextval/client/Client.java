@@ -9,7 +9,6 @@ import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
-import io.nextval.wire.Notice;
 import io.nextval.wire.Ping;
 import io.nextval.wire.Pong;
 import io.nextval.wire.Program;
@@ -257,21 +256,20 @@ public final class Client {
     /**
      * Sets the sequence's last value, once; with {@code called} false it is the next value.
      *
-     * @return the server's warnings
      * @throws ClientException 08007 if it may or may not have been set
      */
-    public List<Notice> setValue(
+    public SetOutcome setValue(
             SequenceHandle sequence, long value, boolean called, Deadline deadline)
             throws ClientException {
         Frame reply = once(new SetValueRequest(sequence, value, called), deadline);
         if (reply instanceof Result result) {
-            return result.notices();
+            return new SetOutcome(SequenceIdentity.UNKNOWN, result.notices());
         }
         if (!(reply instanceof Granted granted)) {
             throw RetryingCall.failure(reply);
         }
         sequence.learn(granted.sequenceId());
-        return List.of();
+        return new SetOutcome(granted.sequenceId(), List.of());
     }
 
     /** Returns when a node has shown a sign of life. */

@@ -117,7 +117,7 @@ final class CombinedBatch implements Exchange.Receiver {
         WaitingCaller waiter = requireNonNull(first);
         for (int i = 0; i < count; i++) {
             WaitingCaller after = waiter.next;
-            waiter.complete(granted.value(i));
+            waiter.complete(granted.sequenceId(), granted.value(i));
             wakes.add(waiter.thread);
             if (after == null) {
                 return;

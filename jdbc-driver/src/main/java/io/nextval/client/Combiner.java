@@ -2,6 +2,7 @@ package io.nextval.client;
 
 import io.nextval.client.connection.Link;
 import io.nextval.client.connection.WakeList;
+import io.nextval.wire.Granted;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,14 @@ final class Combiner {
         this.sequence = sequence;
     }
 
-    long next(Deadline deadline) throws ClientException {
+    /** Returns a grant of one value. */
+    Granted next(Deadline deadline) throws ClientException {
         WaitingCaller me = new WaitingCaller(Thread.currentThread(), deadline);
+        long value = await(me);
+        return new Granted(me.sequenceId(), value, 1, 0, null);
+    }
+
+    private long await(WaitingCaller me) throws ClientException {
         while (true) {
             WaitingCaller latest = head.get();
             if (latest == null && !expectsMoreCallers()) {

@@ -149,7 +149,9 @@ final class RetryingCall {
     static RetryingCall ofRead(Cluster cluster, @Nullable GroupRoute read, Frame request) {
         RetryingCall call = new RetryingCall(cluster, null, request, null);
         Node leader = read == null ? null : read.leader();
-        call.preferred = leader != null && leader.openLink() != null ? leader : null;
+        if (leader != null && leader.openLink() != null && !leader.isSilent()) {
+            call.preferred = leader;
+        }
         return call;
     }
 

@@ -54,6 +54,12 @@ public final class SequenceHandle implements BlockSource {
         return blocks.hasCache() ? blocks.next(deadline) : draw(deadline);
     }
 
+    /** As {@link #next(Deadline)}, as a grant that names the id of the value's sequence. */
+    public Granted nextOne(Deadline deadline) throws ClientException {
+        Granted cached = blocks.hasCache() ? blocks.takeOne(deadline) : null;
+        return cached != null ? cached : combiner.next(deadline);
+    }
+
     /** The next {@code count} values, all or none. */
     public Granted next(long count, long timeoutNanos) throws ClientException {
         return next(count, Deadline.after(timeoutNanos));
@@ -71,7 +77,7 @@ public final class SequenceHandle implements BlockSource {
 
     @Override
     public long draw(Deadline deadline) throws ClientException {
-        return combiner.next(deadline);
+        return combiner.next(deadline).first();
     }
 
     @Override

@@ -58,6 +58,7 @@ final class WaitingCaller {
     private volatile int state;
     private volatile boolean leads;
     private long value;
+    private long sequenceId;
     private @Nullable ClientException failure;
 
     WaitingCaller(Thread thread, Deadline deadline) {
@@ -97,9 +98,15 @@ final class WaitingCaller {
     /**
      * Delivers the value. The write of the state publishes it, and it is read only in state DONE.
      */
-    void complete(long granted) {
+    void complete(long grantedBy, long granted) {
+        sequenceId = grantedBy;
         value = granted;
         move(SENT, DONE);
+    }
+
+    /** Returns the id of the sequence whose value {@link #await} has returned. */
+    long sequenceId() {
+        return sequenceId;
     }
 
     void fail(ClientException cause) {

@@ -6,10 +6,12 @@ import io.nextval.client.ScriptedCluster;
 import io.nextval.client.ScriptedNode.Drop;
 import io.nextval.client.ScriptedNode.Say;
 import io.nextval.wire.Execute;
+import io.nextval.wire.Failure;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
+import io.nextval.wire.Retry;
 import io.nextval.wire.SetValue;
 import io.nextval.wire.program.ResultColumn;
 
@@ -52,7 +54,20 @@ class SessionNumbersTest {
                 .containsExactly(2L, 1L, 1L);
         assertThat(sql.cells("select nextval('a')")).containsExactly(3L);
         assertThat(sql.cells("select lastval()")).containsExactly(3L);
-        assertThat(sql.cluster.node(0).requests(Execute.class)).isEmpty();
+        assertThat(sql.cells("select nextval('b'), currval('b')")).containsExactly(2L, 2L);
+        assertThat(sql.cluster.node(0).requests(Execute.class))
+                .extracting(Execute::sql)
+                .containsExactly(Execute.IDENTIFY, Execute.IDENTIFY);
+    }
+
+    @Test
+    void goesByTheNameIfTheNodesCannotLookUpIds() throws SQLException {
+        sql.cells("select nextval('a')");
+        Failure older = new Failure("42601", Retry.NEVER, "syntax error", "", "", 1);
+        sql.cluster.node(0).once(Execute.class, new Say(older));
+        assertThat(sql.cells("select currval('a')")).containsExactly(1L);
+        assertThat(sql.cells("select currval('a')")).containsExactly(1L);
+        assertThat(sql.cluster.node(0).requests(Execute.class)).hasSize(1);
     }
 
     @Test
@@ -175,10 +190,8 @@ class SessionNumbersTest {
         sql.statement.execute("drop schema x");
         sql.assertFails("42P01", "select currval('a')");
         sql.cluster.create("a", 99);
-        assertThat(sql.cells("select currval('a')")).containsExactly(1L);
-        assertThat(sql.cluster.node(0).requests(Execute.class)).hasSize(3);
-        assertThat(sql.cells("select currval('a')")).containsExactly(1L);
-        assertThat(sql.cluster.node(0).requests(Execute.class)).hasSize(3);
+        sql.assertFails("55000", "select currval('a')");
+        sql.assertFails("55000", "select lastval()");
     }
 
     @Test

@@ -4,6 +4,8 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.wire.Granted;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One client's way to the reserved values of a sequence, which it shares with the other clients of
  * the JVM. Any thread. A value that is there is taken without a lock and without allocating; a
@@ -50,14 +52,30 @@ public final class BlockTaker {
 
     /** The next value. */
     public long next(Deadline deadline) throws ClientException {
-        Block permission = own;
         Block block = blocks.current();
-        long index = permission.isOfSequenceOf(block) && trusts(block) ? block.claim() : -1;
-        if (index >= 0 && mayTake(permission, block, index)) {
+        long index = claimOne(block);
+        if (index >= 0) {
             return block.value(index);
         }
         Granted late = blocks.takeOrReserve(this, 1, deadline);
         return late == null ? source.draw(deadline) : late.first();
+    }
+
+    /**
+     * As {@link #next(Deadline)}, as a grant that names the sequence's id. Returns null if the
+     * caller must draw the value directly.
+     */
+    public @Nullable Granted takeOne(Deadline deadline) throws ClientException {
+        Block block = blocks.current();
+        long index = claimOne(block);
+        return index >= 0 ? block.granted(index, 1) : blocks.takeOrReserve(this, 1, deadline);
+    }
+
+    /** Returns the index of a value that the caller may have; negative if there is none. */
+    private long claimOne(Block block) {
+        Block permission = own;
+        long index = permission.isOfSequenceOf(block) && trusts(block) ? block.claim() : -1;
+        return index >= 0 && mayTake(permission, block, index) ? index : -1;
     }
 
     /**

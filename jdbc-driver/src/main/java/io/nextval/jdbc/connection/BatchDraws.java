@@ -187,7 +187,7 @@ final class BatchDraws {
                 if (of.count > 0) {
                     of.granted =
                             of.count == 1
-                                    ? new Granted(0, of.sequence.next(deadline), 1, 0, null)
+                                    ? of.sequence.nextOne(deadline)
                                     : of.sequence.next(of.count, deadline);
                 }
             }
@@ -292,7 +292,8 @@ final class BatchDraws {
     private void remember(SequenceRef sequence, Wanted of) {
         Granted granted = of.granted;
         if (granted != null) {
-            session.numbers().drew(sequence, granted.value(granted.count() - 1));
+            session.numbers()
+                    .drew(sequence, granted.sequenceId(), granted.value(granted.count() - 1));
         }
     }
 }

@@ -11,8 +11,10 @@ import io.nextval.jdbc.rows.OneValue;
 import io.nextval.jdbc.rows.Rows;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.rows.SessionActions;
+import io.nextval.jdbc.rows.SessionRename;
 import io.nextval.jdbc.rows.SteppedRows;
 import io.nextval.jdbc.values.Errors;
+import io.nextval.wire.Granted;
 import io.nextval.wire.Notice;
 import io.nextval.wire.Result;
 import io.nextval.wire.SequenceRef;
@@ -64,8 +66,9 @@ final class ProgramRunner {
         Session session = connection.session();
         checkMayWrite(session, program);
         announce(session, program);
-        long value = program.sequences().get(0).next(deadline);
-        session.numbers().drew(program, value);
+        Granted drawn = program.sequences().get(0).nextOne(deadline);
+        long value = drawn.first();
+        session.numbers().drew(program, drawn.sequenceId(), value);
         statement.result = new NextvalResultSet(statement, program.columns(), new OneValue(value));
     }
 
@@ -119,6 +122,14 @@ final class ProgramRunner {
         if (session.readOnly()) {
             throw Errors.readOnly(tag);
         }
+        SessionRename rename =
+                program.isRename()
+                        ? new SessionRename(
+                                session.numbers(),
+                                program,
+                                connection.client().identities(),
+                                deadline)
+                        : null;
         DatabaseUse database = session.database();
         Result answer =
                 database == null
@@ -126,10 +137,10 @@ final class ProgramRunner {
                         : database.execute(
                                 program, Arrays.asList(parameters), session.zone(), deadline);
         List<SequenceRef> sequences = program.program().sequences();
-        if (!program.isRename()) {
+        if (rename == null) {
             sequences.forEach(session.numbers()::forget);
         } else if (answer.notices().isEmpty()) {
-            session.numbers().rename(sequences.get(0), sequences.get(1));
+            rename.committed();
         } else {
             session.numbers().forget(sequences.get(0)); // IF EXISTS found no sequence
         }

@@ -6,6 +6,8 @@ import io.nextval.client.DatabaseUse;
 import io.nextval.client.Deadline;
 import io.nextval.client.PreparedProgram;
 import io.nextval.client.SequenceHandle;
+import io.nextval.client.SequenceIdentity;
+import io.nextval.client.SetOutcome;
 import io.nextval.jdbc.functions.Calculator;
 import io.nextval.jdbc.functions.time.SessionClock;
 import io.nextval.jdbc.functions.value.ValueException;
@@ -50,6 +52,10 @@ public final class Evaluation {
     private final @Nullable Object[] parameters;
     private final Progress progress = new Progress();
     private final List<Notice> notices = new ArrayList<>();
+
+    /** For each sequence, whether this execution has shown that the name has the stored id. */
+    private final boolean[] verified;
+
     private @Nullable Object now;
     private @Nullable Calculator calculator;
     private @Nullable Projection projection;
@@ -63,6 +69,7 @@ public final class Evaluation {
         this.session = session;
         this.program = program;
         this.parameters = parameters;
+        this.verified = new boolean[program.sequences().size()];
     }
 
     public PreparedProgram program() {
@@ -90,10 +97,7 @@ public final class Evaluation {
         SequenceHandle from = handle(sequence);
         Granted granted;
         try {
-            granted =
-                    count == 1
-                            ? new Granted(0, from.next(deadline), 1, 0, null)
-                            : from.next(count, deadline);
+            granted = count == 1 ? from.nextOne(deadline) : from.next(count, deadline);
         } catch (ClientException e) {
             throw progress.explain(e);
         }
@@ -208,7 +212,12 @@ public final class Evaluation {
     private long dealt(Granted granted, long row, int column, ColumnSource source) {
         int sequence = ((ColumnSource.NextOf) source).sequence();
         long value = granted.value(row * program.drawsPerRow(sequence) + program.rank(column));
-        numbers().drew(ref(sequence), value);
+        return drew(sequence, granted, value);
+    }
+
+    private long drew(int sequence, Granted granted, long value) {
+        numbers().drew(ref(sequence), granted.sequenceId(), value);
+        verified[sequence] = true;
         return value;
     }
 
@@ -257,16 +266,20 @@ public final class Evaluation {
     private @Nullable Object value(ColumnSource source, Deadline deadline)
             throws SQLException, ClientException {
         if (source instanceof ColumnSource.NextOf next) {
-            long drawn = draw(next.sequence(), 1, deadline).first();
-            numbers().drew(ref(next.sequence()), drawn);
-            return drawn;
+            Granted granted = draw(next.sequence(), 1, deadline);
+            return drew(next.sequence(), granted, granted.first());
         }
         if (source instanceof ColumnSource.CurrentOf current) {
-            return current(ref(current.sequence()), deadline);
+            return current(current.sequence(), deadline);
         }
 
         if (source instanceof ColumnSource.Last) {
-            Long last = numbers().last();
+            Long last;
+            try {
+                last = numbers().last(client.identities(), deadline);
+            } catch (ClientException e) {
+                throw progress.explain(e);
+            }
             if (last == null) {
                 throw Errors.noLastValue();
             }
@@ -361,10 +374,19 @@ public final class Evaluation {
     }
 
     /** Without a number of its own it asks a server, which knows what kind of error that is. */
-    private Long current(SequenceRef sequence, Deadline deadline)
-            throws SQLException, ClientException {
-        Long current = numbers().current(sequence);
+    private Long current(int index, Deadline deadline) throws SQLException, ClientException {
+        SequenceRef sequence = ref(index);
+        Long current;
+        try {
+            current =
+                    verified[index]
+                            ? numbers().current(sequence)
+                            : numbers().verified(sequence, client.identities(), deadline);
+        } catch (ClientException e) {
+            throw progress.explain(e);
+        }
         if (current != null) {
+            verified[index] = true;
             return current;
         }
         try {
@@ -391,21 +413,35 @@ public final class Evaluation {
         }
         SequenceHandle sequence = handle(index);
         DatabaseUse database = session.database();
+        SetOutcome outcome;
         try {
-            if (database == null) {
-                notices.addAll(client.setValue(sequence, number, isCalled, deadline));
-            } else {
-                SequenceRef ref = ref(index);
-                notices.addAll(database.setValue(sequence, ref, number, isCalled, deadline));
-            }
+            outcome =
+                    database == null
+                            ? client.setValue(sequence, number, isCalled, deadline)
+                            : database.setValue(sequence, ref(index), number, isCalled, deadline);
         } catch (ClientException e) {
             throw progress.explain(e);
         }
+        notices.addAll(outcome.warnings());
         progress.set(ref(index));
         if (isCalled) {
-            numbers().set(ref(index), number);
+            rememberSet(index, outcome.sequenceId(), number, deadline);
         }
         return number;
+    }
+
+    /** A response with warnings has no id, so the id is then looked up. */
+    private void rememberSet(int index, long reportedId, long number, Deadline deadline) {
+        try {
+            SequenceIdentity now =
+                    reportedId == SequenceIdentity.UNKNOWN
+                            ? client.identities().of(ref(index), deadline)
+                            : null;
+            numbers().set(ref(index), now == null ? reportedId : now.id(), number);
+            verified[index] = true;
+        } catch (ClientException e) {
+            numbers().unlink(ref(index)); // setval has taken effect, so it must not fail
+        }
     }
 
     private @Nullable Object now() throws SQLException {

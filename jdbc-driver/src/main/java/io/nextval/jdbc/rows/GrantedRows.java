@@ -82,7 +82,9 @@ public final class GrantedRows implements Rows {
             if (wanted > 0) {
                 Granted granted = evaluation.draw(i, wanted, deadline);
                 grants[i] = granted;
-                evaluation.numbers().drew(ref(program, i), granted.value(wanted - 1));
+                evaluation
+                        .numbers()
+                        .drew(ref(program, i), granted.sequenceId(), granted.value(wanted - 1));
             }
         }
         if (rows > 0) {
@@ -143,6 +145,7 @@ public final class GrantedRows implements Rows {
                         .numbers()
                         .drew(
                                 ref(evaluation.program(), next.sequence()),
+                                granted.sequenceId(),
                                 granted.value(granted.count() - 1));
                 return;
             }

@@ -127,6 +127,22 @@ class RenameIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
+    void keepsTheCurrentValueOfACachedSequenceInTheRenamingSession(int group) throws SQLException {
+        String from = nameIn(1);
+        String to = nameIn(group);
+        run("CREATE SEQUENCE " + from + " CACHE 10");
+        for (int i = 0; i < 3; i++) {
+            run("SELECT nextval('" + from + "')");
+        }
+        assertThat(run("SELECT currval('" + from + "')")).containsExactly("3");
+
+        run("ALTER SEQUENCE " + from + " RENAME TO " + to);
+
+        assertThat(run("SELECT currval('" + to + "')")).containsExactly("3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
     void concurrentDrawsGetEveryNumberOnce(int group) throws Exception {
         List<String> both = List.of(nameIn(1), nameIn(group));
         run("CREATE SEQUENCE " + both.get(0));

@@ -181,7 +181,7 @@ final class DrawCombiner {
             long nanos = Math.max(TIMEOUT_NANOS_MIN, waiting.get(0).leftNanos());
             Granted granted = sequence.next(waiting.size(), Deadline.after(nanos));
             for (int i = 0; i < waiting.size(); i++) {
-                waiting.get(i).complete(granted.value(i));
+                waiting.get(i).complete(granted.sequenceId(), granted.value(i), List.of());
             }
             return null;
         } catch (ClientException e) {
@@ -192,7 +192,8 @@ final class DrawCombiner {
     private static void drawOne(PendingDraw draw) {
         try {
             long nanos = Math.max(TIMEOUT_NANOS_MIN, draw.leftNanos());
-            draw.complete(draw.sequence().next(Deadline.after(nanos)));
+            Granted granted = draw.sequence().nextOne(Deadline.after(nanos));
+            draw.complete(granted.sequenceId(), granted.first(), List.of());
         } catch (ClientException e) {
             draw.fail(e);
         }

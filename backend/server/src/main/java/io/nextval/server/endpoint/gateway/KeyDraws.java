@@ -4,6 +4,7 @@ import io.nextval.client.ClientException;
 import io.nextval.client.ClientLimits;
 import io.nextval.client.Deadline;
 import io.nextval.client.KeyCall;
+import io.nextval.client.SequenceIdentity;
 import io.nextval.wire.Result;
 
 import java.util.LinkedHashMap;
@@ -63,7 +64,9 @@ final class KeyDraws {
         try {
             Result result = call.await();
             draw.complete(
-                    (Long) Objects.requireNonNull(result.rows().get(0).get(0)), result.notices());
+                    SequenceIdentity.UNKNOWN,
+                    (Long) Objects.requireNonNull(result.rows().get(0).get(0)),
+                    result.notices());
         } catch (ClientException e) {
             draw.fail(e);
         }

@@ -41,8 +41,8 @@ public final class PendingDraw {
 
     /** Receives the result on any thread, and must not block. */
     public interface Callback {
-        /** Receives the number. Only the number of a key can have warnings. */
-        void take(long value, List<Notice> warnings);
+        /** Receives the number. The number of a key has no sequence id, and may have warnings. */
+        void take(long sequenceId, long value, List<Notice> warnings);
 
         /** Reports that the draw failed or that its outcome is unknown. */
         void fail(ClientException failure);
@@ -86,13 +86,9 @@ public final class PendingDraw {
         return over.get();
     }
 
-    void complete(long value) {
-        complete(value, List.of());
-    }
-
-    void complete(long value, List<Notice> warnings) {
+    void complete(long sequenceId, long value, List<Notice> warnings) {
         if (over.compareAndSet(false, true)) {
-            callback.take(value, warnings);
+            callback.take(sequenceId, value, warnings);
         }
     }
 

@@ -227,9 +227,12 @@ final class Conversation {
                         StartupHandshake.STATEMENT_MILLIS,
                         new PendingDraw.Callback() {
                             @Override
-                            public void take(long value, List<Notice> warnings) {
+                            public void take(long sequenceId, long value, List<Notice> warnings) {
                                 resume(
                                         () -> {
+                                            if (keyed == null) {
+                                                session.numbers().drew(program, sequenceId, value);
+                                            }
                                             warn(warnings);
                                             next.accept(value);
                                         });

@@ -292,7 +292,7 @@ final class QueryFlow {
                     single,
                     portal.values,
                     value -> {
-                        drew(portal, single, value, rowsMax == 1);
+                        drew(portal, value, rowsMax == 1);
                         next.run();
                     });
             return;
@@ -392,11 +392,7 @@ final class QueryFlow {
     }
 
     /** At its row limit a portal is suspended, even if no row is left. */
-    private void drew(Portal portal, PreparedProgram program, long value, boolean atLimit)
-            throws SQLException {
-        if (!program.isNumberOfKey()) {
-            session.numbers().drew(program, value);
-        }
+    private void drew(Portal portal, long value, boolean atLimit) throws SQLException {
         portal.completed = true;
         ByteBuf out = output.buffer();
 
