@@ -112,6 +112,8 @@ class SeveralStatementsIT {
         assertThat(failure.getSQLState()).isEqualTo("42P01");
         assertThat(failure.getUpdateCounts()).containsExactly(0);
         assertThat(failure.getMessage()).startsWith("statement 2 of the batch");
+        assertThat(numbers(statement.getGeneratedKeys())).containsExactly(1L);
+        assertThat(numbers(statement.executeQuery("SELECT nextval('a')"))).containsExactly(2L);
     }
 
     @Test

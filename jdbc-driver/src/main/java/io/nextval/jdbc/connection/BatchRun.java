@@ -99,7 +99,7 @@ final class BatchRun {
         }
         List<StatementBatch.Entry> draws = new ArrayList<>(List.of(entry));
         int next = from + 1;
-        while (next < counts.length && addDraw(draws, entries.get(next))) {
+        while (mayJoin(next) && addDraw(draws, entries.get(next))) {
             next++;
         }
         ProgramRunner.checkMayWrite(connection.session(), program);
@@ -120,6 +120,19 @@ final class BatchRun {
             statement.end();
         }
         return next;
+    }
+
+    /**
+     * Whether an entry may be in the same step as the one before it. A text with several statements
+     * ends its step. If it fails in part, its numbers are then the last of the generated keys, and
+     * the others still line up with the update counts.
+     */
+    private boolean mayJoin(int entry) {
+        boolean afterSeveral =
+                entry >= 2
+                        && entries.get(entry - 2).isFollowed()
+                        && !entries.get(entry - 1).isFollowed();
+        return entry < counts.length && !afterSeveral;
     }
 
     /** Records the error of one statement of a step. */
@@ -159,7 +172,7 @@ final class BatchRun {
             programs.add(requireNonNull(next.program()));
             parameters.add(Arrays.asList(next.parameters()));
             int at = from + programs.size();
-            boolean more = from > 0 && at < counts.length && programs.size() < KEYS_AT_ONCE;
+            boolean more = from > 0 && mayJoin(at) && programs.size() < KEYS_AT_ONCE;
             next = more ? ofKey(entries.get(at)) : null;
         }
         ProgramRunner.checkMayWrite(connection.session(), programs.get(0));
