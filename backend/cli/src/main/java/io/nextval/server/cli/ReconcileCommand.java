@@ -147,6 +147,7 @@ final class ReconcileCommand implements Callable<Integer> {
                         "there is no sequence " + name.toSql() + "; restore or create it first");
             }
             Reconciler reconciler = new Reconciler(cluster, name, definition);
+            file.warnings(definition.numbering()).forEach(streams.err()::println);
             List<String> conflicts = reconciler.check(file.resolve(definition.numbering()));
             if (!conflicts.isEmpty()) {
                 conflicts.stream().limit(CONFLICTS_SHOWN_MAX).forEach(streams.err()::println);

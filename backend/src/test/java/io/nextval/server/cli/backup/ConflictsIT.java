@@ -137,6 +137,20 @@ final class ConflictsIT {
         assertThat(Sql.next(here, "t")).isEqualTo(7);
     }
 
+    @Test
+    void reconcileTakesNoSpaceForPartOfAKeyWithoutAWarning() throws Exception {
+        create(here, "WITH ACCOUNTS");
+        Sql.execute(here, "SELECT advance('s', 50)");
+
+        assertThat(reconcile("number, key\n41, order 1\n42, order 2\n").done().err())
+                .contains(":2: warning: the key begins or ends with a space", "are left out");
+        assertThat(reconcile("number,key\n43,order 3\n44, order 4\n").done().err())
+                .contains(":3: warning: ", "counts as part of the key");
+        assertThat(reconcile("order 5, 45\n").done().err()).isEmpty();
+        assertThat(Sql.rows(here, "SELECT number_for('s', 'order 1')")).containsExactly("41");
+        assertThat(Sql.rows(here, "SELECT number_for('s', ' order 4')")).containsExactly("44");
+    }
+
     private Run reconcile(String csv) throws IOException {
         Path file = Files.writeString(directory.resolve("pairs.csv"), csv);
         return Run.of("reconcile", here, "--sequence", "s", "--from", file.toString());

@@ -3,7 +3,6 @@ package io.nextval.server.cli.reconcile;
 import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
-import io.nextval.sql.SqlException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +29,7 @@ public final class CounterColumns {
     private final Map<String, String> shared = new HashMap<>();
     private int seriesAt = -1;
     private int dateAt = -1;
+    private @Nullable Dates spellings;
 
     // How many characters stood before and after the number in the last text.
     private int before;
@@ -109,14 +109,16 @@ public final class CounterColumns {
         return new Pair(pair.key(), number, pair.line(), name, day);
     }
 
-    private static int day(String cell) throws BadCell {
-        try {
-            return Days.parse(cell, "date", 0);
-        } catch (SqlException e) {
-            throw new BadCell(
-                    LogText.quoted(cell)
-                            + " is not a valid date; write year, month and day without a time, as in 2026-03-31");
+    private int day(String cell) throws BadCell {
+        if (spellings == null) {
+            spellings = new Dates(dates);
         }
+        return spellings.day(cell);
+    }
+
+    /** Where the series are; -1 if the file has none. */
+    int seriesAt() {
+        return seriesAt;
     }
 
     /** The number that the sequence prints as this text; there is at most one. */

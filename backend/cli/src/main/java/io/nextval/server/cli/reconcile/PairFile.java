@@ -48,6 +48,7 @@ public final class PairFile {
     private final List<Pair> pairs = new ArrayList<>();
     private final Set<String> thousands = new HashSet<>();
     private final Map<String, Long> ambiguousLines = new HashMap<>();
+    private final Padding padding = new Padding();
     private int keyAt = -1;
     private int numberAt = -1;
     private int width;
@@ -94,6 +95,15 @@ public final class PairFile {
             }
         }
         return pairs;
+    }
+
+    /** What may not be what the user meant, each with its line. */
+    public List<String> warnings(Numbering numbering) {
+        List<String> warnings = new ArrayList<>(padding.warnings(name, keyAt, "key"));
+        if (numbering.series() && counters.seriesAt() >= 0) {
+            warnings.addAll(padding.warnings(name, counters.seriesAt(), "series"));
+        }
+        return warnings;
     }
 
     /** How many rows had a key and no number yet. */
@@ -176,8 +186,12 @@ public final class PairFile {
         while (used > 0 && cells.get(used - 1).isBlank()) {
             used--;
         }
-        if (used == 0 || (keyAt < 0 && chooseColumns(cells.subList(0, used), line))) {
+        if (used == 0) {
             return;
+        } else if (keyAt < 0
+                && chooseColumns(
+                        cells.stream().limit(used).map(Padding::unpadded).toList(), line)) {
+            padding.header(cells);
         } else if (cells.size() <= Math.max(keyAt, numberAt) || used > width) {
             throw wrong(
                     line,
@@ -189,11 +203,12 @@ public final class PairFile {
         } else if (cells.get(numberAt).isBlank()) {
             withoutNumber++;
         } else {
-            String key = key(cells.get(keyAt), line);
-            String number = cells.get(numberAt);
+            List<String> values = padding.values(cells, line);
+            String key = key(values.get(keyAt), line);
+            String number = values.get(numberAt);
             pairs.add(
                     new Pair(key, counters.codeColumn() == null ? number(number, line) : 0, line));
-            counters.take(cells, number);
+            counters.take(values, number);
         }
     }
 

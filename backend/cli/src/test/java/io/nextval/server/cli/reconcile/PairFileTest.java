@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.testkit.Seed;
 
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,9 @@ final class PairFileTest {
                 "sep=;\n\"a b\";\"1.001\"\nc;1.002,00\n",
                 "\"key\"\t\"number\"\na b\t1,001\nc\t1002.0\n",
                 "=\"a b\",\"1,001\"\nwithout a number,\nc, 1002 \n",
+                "number, key\n1001, a b\n1002, c\n",
+                "\"number\", \"key\"\n1001, \"a b\"\n\"1002\", c\n",
+                " key | number\n a b |   1001\n c   |   1002\n",
                 "key|number|\na b|1\u00a0001|\nc|1'002|\n"
             })
     void readsWhatDatabasesAndSpreadsheetsSave(String csv) throws IOException {
@@ -64,6 +69,73 @@ final class PairFileTest {
         assertThatThrownBy(() -> read(csv.replace('~', '\n')))
                 .isInstanceOf(StartupException.class)
                 .hasMessageContaining(message);
+    }
+
+    private static List<String> dates(String cells) throws IOException {
+        StringBuilder csv = new StringBuilder("key;number;date\n");
+        for (String cell : cells.split("~", -1)) {
+            csv.append("k;1;").append(cell).append('\n');
+        }
+        PairFile file = new PairFile("f.csv", null, null);
+        file.read(new BufferedReader(new StringReader(csv.toString())));
+        return file.resolve(new Numbering(false, Numbering.Per.YEAR, 1, "", "")).stream()
+                .map(pair -> Days.text(pair.day()))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-03-30",
+                "2026-3-30 +02",
+                "2026/03/30",
+                "2026.3.30",
+                "20260330",
+                "2026年3月30日",
+                "30.03.2026",
+                "30. 3. 2026",
+                "30/3/2026",
+                "03/30/2026",
+                "30-03-2026",
+                "30-MAR-2026",
+                "30MAR2026",
+                "30th March 2026",
+                "Monday, March 30, 2026",
+                "Mar. 30 2026",
+                "2026-Mar-30",
+                "30. März 2026",
+                "30 de marzo de 2026",
+                "2026-03-30 00:00:00",
+                "2026-03-30T00:00:00.000Z",
+                "3/30/2026 12:00:00\u202fAM",
+                " 30.03.2026 0:00 "
+            })
+    void readsADateThatCanMeanOnlyOneDay(String cell) throws IOException {
+        assertThat(dates(cell)).containsExactly("2026-03-30");
+    }
+
+    @Test
+    void takesTheOrderOfDayAndMonthFromOtherRows() throws IOException {
+        assertThat(dates("01/02/2026~30/03/2026")).containsExactly("2026-02-01", "2026-03-30");
+        assertThat(dates("01/02/2026~03/30/2026")).containsExactly("2026-01-02", "2026-03-30");
+        assertThat(dates("04/04/2026")).containsExactly("2026-04-04");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            value = {
+                "01/02/2026 # it may mean 2026-02-01 or 2026-01-02",
+                "01/02/2026~30/03/2026~03/30/2026 # it may mean",
+                "01/02/2026~30.03.2026 # it may mean",
+                "30-MAR-26 # a year of four digits",
+                "2026-12-31 23:30:00 # without a time",
+                "2026/02/30 # a day of the calendar",
+                "30032026 # as in 2026-03-31",
+                "46111 # as in 2026-03-31"
+            })
+    void refusesADateThatItCouldMisread(String cells, String message) {
+        assertThatThrownBy(() -> dates(cells)).hasMessageContainingAll("f.csv:2: ", message);
     }
 
     @Test

@@ -1,0 +1,153 @@
+package io.nextval.server.cli.reconcile;
+
+import io.nextval.server.cli.reconcile.CounterColumns.BadCell;
+import io.nextval.server.monitoring.instruments.LogText;
+import io.nextval.sql.Days;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.Month;
+import java.time.format.TextStyle;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads one column of dates, in any spelling that can mean only one day. */
+final class Dates {
+    /** Databases and spreadsheets add this time to a date. Another one depends on a time zone. */
+    private static final Pattern MIDNIGHT =
+            Pattern.compile(
+                    "(?i)(,? |T)(0?0:00(:00([.,]0+)?)?|12:00(:00)? ?AM)( ?(Z|UTC|[+-]\\d\\d(:?\\d\\d)?))?$");
+
+    /** pgjdbc writes a date with the offset of its JVM, which does not change it. */
+    private static final Pattern YEAR_FIRST =
+            Pattern.compile(
+                    "(\\d{4})[-/. 年]+(\\d\\d?|\\p{L}+)[-/. 月]+(\\d\\d?)[.日]?(?: ?[+-]\\d\\d(?::\\d\\d){0,2})?");
+
+    private static final Pattern COMPACT = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)");
+    private static final Pattern YEAR_LAST =
+            Pattern.compile("(\\d\\d?)([-/. ]) ?(\\d\\d?)\\2 ?(\\d{4})");
+
+    private static final String WEEKDAY = "(?:\\p{L}+\\.?,? )?";
+    private static final String DAY = "(?<day>\\d\\d?)(?:st|nd|rd|th|er)?";
+    private static final String MONTH = "(?<month>\\p{L}{3,})";
+    private static final String YEAR = "(?<year>\\d{4})";
+    private static final List<Pattern> NAMED =
+            List.of(
+                    Pattern.compile(
+                            WEEKDAY + DAY + "[-/. ]*(?:de )?" + MONTH + "[-/., ]*(?:de )?" + YEAR),
+                    Pattern.compile(WEEKDAY + MONTH + "[-/. ]+" + DAY + "[-/, ]+" + YEAR));
+
+    private static final Map<String, Integer> MONTHS = months();
+
+    /** The separators for which a cell proves that the day, or the month, comes first. */
+    private final Set<String> dayFirst = new HashSet<>();
+
+    private final Set<String> monthFirst = new HashSet<>();
+
+    Dates(List<String> column) {
+        for (String cell : new HashSet<>(column)) {
+            Matcher parts = YEAR_LAST.matcher(plain(cell));
+            if (parts.matches()) {
+                Integer byDay = day(parts.group(4), parts.group(3), parts.group(1));
+                Integer byMonth = day(parts.group(4), parts.group(1), parts.group(3));
+                if ((byDay == null) != (byMonth == null)) {
+                    (byDay == null ? monthFirst : dayFirst).add(parts.group(2));
+                }
+            }
+        }
+    }
+
+    /** No name means different months in two of these languages. */
+    private static Map<String, Integer> months() {
+        Map<String, Integer> months = new HashMap<>(Map.of("sept", 9, "mrz", 3));
+        for (String language : List.of("en", "de", "fr", "es", "it", "nl", "pt")) {
+            for (Month month : Month.values()) {
+                for (TextStyle style :
+                        List.of(TextStyle.FULL, TextStyle.SHORT, TextStyle.SHORT_STANDALONE)) {
+                    String name = month.getDisplayName(style, Locale.forLanguageTag(language));
+                    months.put(name.toLowerCase(Locale.ROOT).replace(".", ""), month.getValue());
+                }
+            }
+        }
+        return Map.copyOf(months);
+    }
+
+    private static String plain(String cell) {
+        return MIDNIGHT.matcher(cell.replaceAll("\\h+", " ").strip()).replaceFirst("");
+    }
+
+    /** The date in a cell of the column; see {@link Days}. */
+    int day(String cell) throws BadCell {
+        String text = plain(cell);
+        Matcher parts = YEAR_LAST.matcher(text);
+        Integer day = parts.matches() ? yearLast(cell, parts) : otherSpelling(text);
+        if (day == null) {
+            throw invalid(
+                    cell,
+                    "; write a day of the calendar with a year of four digits and without a time, as in 2026-03-31");
+        }
+        return day;
+    }
+
+    private @Nullable Integer yearLast(String cell, Matcher parts) throws BadCell {
+        Integer byDay = day(parts.group(4), parts.group(3), parts.group(1));
+        Integer byMonth = day(parts.group(4), parts.group(1), parts.group(3));
+        if (byDay == null || byMonth == null || byDay.equals(byMonth)) {
+            return byDay == null ? byMonth : byDay;
+        }
+        boolean days = dayFirst.contains(parts.group(2));
+        if (days == monthFirst.contains(parts.group(2))) {
+            throw invalid(
+                    cell,
+                    ": it may mean "
+                            + Days.text(byDay)
+                            + " or "
+                            + Days.text(byMonth)
+                            + ", and the other rows do not show which; write the year first");
+        }
+        return days ? byDay : byMonth;
+    }
+
+    private static @Nullable Integer otherSpelling(String text) {
+        for (Pattern pattern : List.of(YEAR_FIRST, COMPACT)) {
+            Matcher parts = pattern.matcher(text);
+            if (parts.matches()) {
+                return day(parts.group(1), parts.group(2), parts.group(3));
+            }
+        }
+        for (Pattern pattern : NAMED) {
+            Matcher parts = pattern.matcher(text);
+            if (parts.matches()) {
+                return day(parts.group("year"), parts.group("month"), parts.group("day"));
+            }
+        }
+        return null;
+    }
+
+    /** Null if no document can have this date. */
+    private static @Nullable Integer day(String year, String month, String day) {
+        int number =
+                Character.isDigit(month.charAt(0))
+                        ? Integer.parseInt(month)
+                        : MONTHS.getOrDefault(month.toLowerCase(Locale.ROOT), 0);
+        try {
+            int found =
+                    Days.of(LocalDate.of(Integer.parseInt(year), number, Integer.parseInt(day)));
+            return found >= Days.MIN && found <= Days.MAX ? found : null;
+        } catch (DateTimeException noSuchDay) {
+            return null;
+        }
+    }
+
+    private static BadCell invalid(String cell, String rest) {
+        return new BadCell(LogText.quoted(cell) + " is not a valid date" + rest);
+    }
+}
