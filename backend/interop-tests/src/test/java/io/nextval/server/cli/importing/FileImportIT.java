@@ -143,6 +143,27 @@ final class FileImportIT {
         assertThat(run.exitCode()).isEqualTo(script.expected().containsValue("failed") ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '^',
+            value = {
+                "SELECT pg_catalog.set_config('search_path', '', false); | 1",
+                "-- Name: bills; Type: TABLE; Schema: public; Owner: - | 1",
+                "SET ANSI_NULLS ON~GO~SET QUOTED_IDENTIFIER ON~GO | 1",
+                "-- DDL Statements for Sequences~CONNECT TO SHOP; | 1",
+                "SET ANSI_NULLS ON;~GO | 0",
+                "CONNECT TO SHOP; | 0"
+            })
+    void tellsAnExportWithoutItsHeaderFromAScript(String before, int exitCode) throws Exception {
+        String text = before.replace('~', '\n') + "\nCREATE SEQUENCE exported START WITH 1;";
+        ImportRun run = ImportRun.of(file("structure.sql", text), TO, "--dry-run");
+
+        assertThat(run.out())
+                .contains(exitCode == 0 ? "assumed unused" : "but not its current position");
+        assertThat(run.exitCode()).isEqualTo(exitCode);
+    }
+
     @Test
     void namesTheLineAndNeedsNoValuesOfColumnsIfToldSo() throws Exception {
         String script =

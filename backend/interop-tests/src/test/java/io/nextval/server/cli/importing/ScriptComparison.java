@@ -54,13 +54,22 @@ abstract class ScriptComparison {
         Sql.run(database, statement);
     }
 
+    /** The file to import after the database has run a script. */
+    String file(String script) throws IOException {
+        return script;
+    }
+
     /** Compares the scripts that a seed makes of a file of statement templates. */
     final void generated(String resource) throws SQLException, IOException {
+        generated(resource, 100);
+    }
+
+    final void generated(String resource, int count) throws SQLException, IOException {
         String[] parts = resource(resource).replaceAll("(?m)^#.*\n", "").split("\n\n", 2);
         List<String> first = parts[0].lines().toList();
         List<String> later = parts[1].lines().toList();
         Random random = new Random(Long.getLong("nextval.seed", 2026));
-        for (int i = Integer.getInteger("nextval.scripts", 100); i > 0; i--) {
+        for (int i = Integer.getInteger("nextval.scripts", count); i > 0; i--) {
             List<String> statements = new ArrayList<>();
             for (int j = 0; j < 20; j++) {
                 List<String> templates = j < 5 ? first : later;
@@ -69,10 +78,26 @@ abstract class ScriptComparison {
             while (!load(statements)) {
                 // A refused statement may have drawn numbers, so the rest is loaded once more.
             }
-            compare(
+            String script =
                     statements.stream()
                             .map(sql -> sql.startsWith("COPY") ? sql + "\n" : sql + ";\n")
-                            .collect(Collectors.joining()));
+                            .collect(Collectors.joining());
+            compare(file(script));
+            omitEachSemicolon(script);
+        }
+    }
+
+    /** Without a semicolon, the import gives the same as with it, or reports a failure. */
+    private void omitEachSemicolon(String script) throws IOException {
+        Map<String, String> whole = results(read(script));
+        for (int at = script.indexOf(";\n"); at >= 0; at = script.indexOf(";\n", at + 1)) {
+            String damaged = script.substring(0, at) + script.substring(at + 1);
+            Map<String, String> results = results(read(damaged));
+            if (!results.containsKey("?")) {
+                assertThat(results).as(damaged).containsOnlyKeys(whole.keySet());
+                results.values().removeIf("failed"::equals);
+                assertThat(whole.entrySet()).as(damaged).containsAll(results.entrySet());
+            }
         }
     }
 
@@ -126,10 +151,10 @@ abstract class ScriptComparison {
             reset(database);
             Sql.run(database, script);
         }
-        return compare(script);
+        return compare(file(script));
     }
 
-    private Map<String, String> compare(String script) throws SQLException, IOException {
+    private Map<String, Finding> read(String script) throws IOException {
         Dump dump =
                 Dump.read(
                         new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
@@ -140,6 +165,11 @@ abstract class ScriptComparison {
         new FileSource(dump, ALL)
                 .read(List.of())
                 .forEach(finding -> file.put(key(finding), finding));
+        return file;
+    }
+
+    private Map<String, String> compare(String script) throws SQLException, IOException {
+        Map<String, Finding> file = read(script);
         List<Finding> live;
         try (Connection database = connect()) {
             live = Source.of(database).read(schemas, ALL);
@@ -170,6 +200,10 @@ abstract class ScriptComparison {
                                 + " from the file\n");
             }
         }
+        return results(file);
+    }
+
+    private static Map<String, String> results(Map<String, Finding> file) {
         Map<String, String> results = new TreeMap<>();
         file.values()
                 .forEach(
@@ -198,6 +232,12 @@ abstract class ScriptComparison {
                 dialect, scripts, same, failed, further);
         assertThat(differences).isEmpty();
         assertThat(same).isGreaterThan(failed / 2).isGreaterThan(20 * further);
+    }
+
+    /** A complete dump leaves nothing open. */
+    final void assertAlwaysTheSame() {
+        assertNeverLess();
+        assertThat(failed + further).isZero();
     }
 
     private static String resource(String name) throws IOException {

@@ -120,10 +120,10 @@ final class Characters {
         return false;
     }
 
-    /** The beginning of the text, which stays. */
-    String beginning() throws IOException {
-        fill(ahead);
-        return new String(buffer, at, Math.min(ahead, end - at));
+    /** At most so many of the next characters, which stay. */
+    String upcoming(int count) throws IOException {
+        fill(Math.min(count, ahead));
+        return new String(buffer, at, Math.min(Math.min(count, ahead), end - at));
     }
 
     /** Has so many characters, unless the text ends before. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A column of a file: what fills it, and how far its values go. Partitions share their parent's.
@@ -67,6 +68,11 @@ final class Column {
         return sequences;
     }
 
+    /** Its sequences, and the counters that it owns. */
+    Stream<Counter> counters() {
+        return Stream.concat(owned.stream(), sequences().stream());
+    }
+
     void own(Counter sequence) {
         owned.add(sequence);
         sequence.owner = this;
@@ -87,7 +93,7 @@ final class Column {
     }
 
     /** One row leaves the value to the database. */
-    void takeDefault(long line) {
+    void takeDefault(Line line) {
         if (identity != null) {
             drawn(identity.draw(), line);
         } else if (defaults.isEmpty()) {
@@ -99,7 +105,7 @@ final class Column {
     }
 
     /** One row gives the value. */
-    void take(Expression value, long line) {
+    void take(Expression value, Line line) {
         BigInteger drawn = value.runOnce(line);
         switch (value.kind()) {
             case LITERAL -> take(value.literal(), line);
@@ -109,7 +115,7 @@ final class Column {
         }
     }
 
-    void take(CharSequence literal, long line) {
+    void take(CharSequence literal, Line line) {
         blanks |= isZero(literal);
         if (!values.add(literal)) {
             values.addUnknown(line, "a value of its column is not a plain integer");
@@ -120,7 +126,7 @@ final class Column {
         return literal.length() == 1 && literal.charAt(0) == '0';
     }
 
-    private void drawn(@Nullable BigInteger value, long line) {
+    private void drawn(@Nullable BigInteger value, Line line) {
         if (value == null) {
             values.addUnknown(line, "a value of its column is drawn at an unknown position");
         } else {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** What a file has defined so far, and what its names refer to. */
 final class Contents {
@@ -20,7 +19,7 @@ final class Contents {
     private String database = "";
     private List<String> path;
     private List<String> sessionPath;
-    private long line;
+    private Line line = new Line("", 0);
     private boolean rows;
     private boolean positions;
 
@@ -75,7 +74,7 @@ final class Contents {
         path = sessionPath;
     }
 
-    void beginStatement(long firstLine) {
+    void beginStatement(Line firstLine) {
         line = firstLine;
         code.beginStatement();
     }
@@ -225,8 +224,7 @@ final class Contents {
             code.write(table, why);
             table.ordered = false;
             for (Column column : table.columns) {
-                Stream.concat(column.owned.stream(), column.sequences().stream())
-                        .forEach(counter -> counter.fail(why));
+                column.counters().forEach(counter -> counter.fail(why));
             }
         }
     }
@@ -253,17 +251,18 @@ final class Contents {
     /**
      * All that was found, in the order of the file.
      *
-     * @param whole whether the file is a dump that says of all sequences how far they are
+     * @param remedy what to do about a sequence that is unknown
+     * @param exported see {@link Dialect#isExport}
      * @param columns whether the values of columns count where the file gives a position
      */
-    List<Found> found(String file, boolean whole, boolean columns) {
+    List<Found> found(String remedy, boolean exported, boolean columns) {
         for (Table table : tables.all()) {
             for (Column column : table.temporary ? List.<Column>of() : table.columns) {
                 column.sequences().forEach(counter -> counter.values.addAll(column.values));
             }
         }
         nameAfterColumns();
-        Doubts doubts = new Doubts(dialect, whole, rows, positions);
+        Doubts doubts = new Doubts(dialect, exported, rows, positions);
         List<Counter> wanted =
                 counters.all().stream()
                         .filter(
@@ -276,10 +275,11 @@ final class Contents {
         List<Found> found = new ArrayList<>();
         for (Counter counter : wanted) {
             found.add(
-                    counter.found(file, several ? counter.place.database() : "", doubts, columns));
+                    counter.found(
+                            remedy, several ? counter.place.database() : "", doubts, columns));
         }
         if (more != null) {
-            found.add(Found.unread(more.describe(file)));
+            found.add(Found.unread(more.describe(remedy)));
         }
         return found;
     }

@@ -12,6 +12,7 @@ final class CopyRows {
     private static final String WHAT = "the rows of COPY";
 
     private final Characters in;
+    private final String file;
     private final Spaces spaces;
     private final List<Column> columns;
     private final Runnable rowEnd;
@@ -23,15 +24,20 @@ final class CopyRows {
      * @param columns that the values are of, in their order
      * @param rowEnd runs after each row
      */
-    CopyRows(Characters in, Spaces spaces, List<Column> columns, Runnable rowEnd) {
+    CopyRows(Characters in, String file, Spaces spaces, List<Column> columns, Runnable rowEnd) {
         this.rowEnd = rowEnd;
         this.in = in;
+        this.file = file;
         this.spaces = spaces;
         this.columns = columns;
     }
 
     /** Begins behind the semicolon. */
     void read() throws IOException {
+        if (in.begins("\\.")) { // the statement lacks its semicolon, and has run over its rows
+            in.skip(2);
+            return;
+        }
         spaces.begin();
         for (char c = spaces.readInside(WHAT); c != '\n'; c = spaces.readInside(WHAT)) {
             // The rows begin on the next line.
@@ -43,6 +49,7 @@ final class CopyRows {
     }
 
     private void readRow() throws IOException {
+        Line line = new Line(file, in.line());
         int column = 0;
         value.setLength(0);
         while (true) {
@@ -54,7 +61,7 @@ final class CopyRows {
                 continue;
             }
             if (column < columns.size() && !NULL.contentEquals(value)) {
-                columns.get(column).take(value, in.line() - (c == '\n' ? 1 : 0));
+                columns.get(column).take(value, line);
             }
             if (c == '\n') {
                 rowEnd.run();

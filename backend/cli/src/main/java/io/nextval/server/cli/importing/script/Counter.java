@@ -232,11 +232,12 @@ final class Counter extends Named {
     /**
      * All that the file has said, at its end.
      *
+     * @param remedy what to do if it is unknown
      * @param database what to call its database; empty if there is no need to
      * @param doubts what the file leaves open
      * @param columns whether the values of its columns count if the file gives a position
      */
-    Found found(String file, String database, Doubts doubts, boolean columns) {
+    Found found(String remedy, String database, Doubts doubts, boolean columns) {
         catchUp();
         giveUpCache();
         boolean said = exhausted || last != null || next != null;
@@ -247,7 +248,7 @@ final class Counter extends Named {
         }
         String doubt = "";
         if (unknown != null) {
-            doubt = unknown.describe(file);
+            doubt = unknown.describe(remedy);
             position = null;
         } else if (exhausted && defined) {
             position = ascending() ? maximum().add(increment) : minimum().add(increment);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Statements that change rows: how far the values of columns go. Rows are never kept. */
 final class DataStatements {
@@ -28,6 +29,20 @@ final class DataStatements {
 
     private static final Set<String> AFTER_ASSIGNMENT =
             Set.of("WHERE", "FROM", "RETURNING", "OUTPUT", "ORDER", "LIMIT", "ON");
+
+    private static final Set<String> AFTER_SELECTED =
+            Set.of(
+                    "FROM",
+                    "WHERE",
+                    "ON",
+                    "RETURNING",
+                    "LIMIT",
+                    "UNION",
+                    "GROUP",
+                    "CONNECT",
+                    "INTO");
+
+    private static final String FOR_ROWS = "it is used for an unknown number of rows";
 
     private final Tokens tokens;
     private final Contents contents;
@@ -83,11 +98,11 @@ final class DataStatements {
                 unknownRows(table, null, false);
                 listed = List.of();
             }
-            rows(
-                    table,
-                    listed != null
-                            ? listed
-                            : table.columns.stream().filter(column -> !column.hidden).toList());
+            rows(table, listed != null ? listed : visible(table));
+        } else if (!ignoresValues && (listed != null || table.ordered) && tokens.accept("SELECT")) {
+            if (!selectedRow(table, listed != null ? listed : visible(table))) {
+                unknownRows(table, listed, false);
+            }
         } else {
             unknownRows(table, listed, ignoresValues);
         }
@@ -195,6 +210,51 @@ final class DataStatements {
         } while (tokens.accept(','));
     }
 
+    /**
+     * After SELECT. A query without a table, as in {@code SELECT 'red' WHERE NOT EXISTS (…)}, gives
+     * at most one row, which counts as inserted.
+     *
+     * @return false if it may give more
+     */
+    private boolean selectedRow(Table table, List<Column> listed) throws IOException {
+        Unknown why = contents.because(FOR_ROWS);
+        List<Counter> drawn = new ArrayList<>();
+        boolean single = true;
+        int count = 0;
+        do {
+            value.read(tokens, 0, AFTER_SELECTED);
+            single &= value.isScalar() && value.kind() != Expression.Kind.EMPTY;
+            drawn.addAll(value.draws());
+            if (count < listed.size()) {
+                give(listed.get(count));
+            } else {
+                value.runOften(why);
+            }
+            count++;
+        } while (tokens.accept(','));
+        single &= count <= listed.size() && (!tokens.accept("FROM") || tokens.acceptName("DUAL"));
+        if (single && tokens.accept("WHERE")) {
+            value.read(tokens, 0, AFTER_SELECTED).runOften(why);
+        }
+        single &=
+                tokens.isNextOf(Set.of("ON", "RETURNING", "LIMIT"))
+                        || tokens.kind() == Tokens.Kind.END;
+        // One draw too many is safe, unless it makes a sequence wrap around.
+        single &=
+                Stream.concat(drawn.stream(), table.columns.stream().flatMap(Column::counters))
+                        .noneMatch(counter -> counter.cycle);
+        if (single) {
+            endRow(table, listed, count, omitted(table, listed));
+        } else {
+            drawn.forEach(sequence -> sequence.lose(why));
+        }
+        return single;
+    }
+
+    private static List<Column> visible(Table table) {
+        return table.columns.stream().filter(column -> !column.hidden).toList();
+    }
+
     private static List<Column> omitted(Table table, List<Column> listed) {
         Set<Column> given = new HashSet<>(listed);
         return table.columns.stream().filter(column -> !given.contains(column)).toList();
@@ -277,7 +337,7 @@ final class DataStatements {
             } else if (tokens.isName()) {
                 tokens.back();
                 value.read(tokens, tokens.depth(), Set.of("UPDATE", "UNION", "INTO"))
-                        .runOften(contents.because("it is used for an unknown number of rows"));
+                        .runOften(contents.because(FOR_ROWS));
             }
         }
     }

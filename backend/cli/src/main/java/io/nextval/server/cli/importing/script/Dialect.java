@@ -16,18 +16,18 @@ public enum Dialect {
             "PostgreSQL",
             "^-- PostgreSQL database (cluster )?dump",
             "^\\\\(restrict|connect|\\.)",
-            "\\bpg_catalog\\.",
-            "::regclass\\b",
+            "\\bpg_catalog\"?\\.",
+            "::\"?regclass\\b",
             "^COPY .* FROM stdin",
             "\\bstandard_conforming_strings\\b",
             "\\bOWNER TO\\b",
             "\\bOWNED BY\\b",
-            "\\bLANGUAGE '?plpgsql\\b",
+            "\\bLANGUAGE ['\"]?plpgsql\\b",
             "\\b(big|small)?serial\\b",
             "^-- Adminer .* PostgreSQL\\b",
             "\\bpg_get_serial_sequence\\b",
             "^DO\\s+\\$",
-            "\\bsetval\\s*\\(\\s*'"),
+            "\\bsetval\"?\\s*\\(\\s*'"),
     MYSQL(
             "MariaDB or MySQL",
             "^-- (MySQL|MariaDB|phpMyAdmin SQL) dump",
@@ -121,10 +121,45 @@ public enum Dialect {
         return !marks.isEmpty() && marks.get(0).matcher(beginning).find();
     }
 
+    /**
+     * Whether a tool exported the text from a database, with or without its header. The START of a
+     * sequence then says nothing about its position.
+     */
+    boolean isExport(String beginning) {
+        return switch (this) {
+            case POSTGRESQL, STANDARD ->
+                    has(
+                            beginning,
+                            "^-- (PostgreSQL database (cluster )?dump|Name: .*; Type: .*; Schema: )"
+                                    + "|^SELECT pg_catalog.set_config\\('search_path', '', false\\)");
+            case SQL_SERVER ->
+                    isDump(beginning)
+                            || has(beginning, "^SET ANSI_NULLS ON\\s+GO$|\\bPAD_INDEX = |^ AS \\[");
+            case DB2 ->
+                    isDump(beginning)
+                            || has(beginning, "^-- DDL Statements for |\\bSTART WITH \\+\\d");
+            case MYSQL, ORACLE, H2 -> false;
+        };
+    }
+
+    /** Whether a text has the exact header of a tool that also writes a last line. */
+    boolean promisesLastLine(String beginning) {
+        return (this == POSTGRESQL || this == MYSQL)
+                && has(
+                        beginning,
+                        "^-- (PostgreSQL database( cluster)?|MySQL|MariaDB) dump( \\d+\\.\\d|[ \\t]*$)");
+    }
+
+    private static boolean has(String text, String mark) {
+        return Pattern.compile(mark, Pattern.MULTILINE).matcher(text).find();
+    }
+
     private int marksIn(String text) {
         int found = 0;
         for (Pattern mark : marks) {
-            if (mark.matcher(text).find()) {
+            // Comments in any dialect put names in backticks, as Prisma's warnings do.
+            boolean backtick = mark.pattern().equals("`");
+            if (mark.matcher(backtick ? Spaces.withoutComments(text) : text).find()) {
                 found += mark.equals(marks.get(0)) ? CERTAIN : 1;
             }
         }
@@ -170,10 +205,5 @@ public enum Dialect {
     /** Whether a dump's START is where the sequence is, unless it says another value. */
     boolean startIsPosition() {
         return this == ORACLE || this == H2;
-    }
-
-    /** Whether only values besides the START say how far a sequence is. */
-    boolean startIsOld() {
-        return this == SQL_SERVER || this == DB2;
     }
 }

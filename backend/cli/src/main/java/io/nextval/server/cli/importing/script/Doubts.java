@@ -4,11 +4,11 @@ package io.nextval.server.cli.importing.script;
  * What a file means when it defines a sequence and does not say how far it is. Some tools say it
  * only of sequences that were used, and some never.
  *
- * @param whole whether it is a dump with the mark of PostgreSQL's tool, which says it of all
+ * @param exported see {@link Dialect#isExport}
  * @param rows whether the file has data
  * @param positions whether it says of any column how far it is
  */
-record Doubts(Dialect dialect, boolean whole, boolean rows, boolean positions) {
+record Doubts(Dialect dialect, boolean exported, boolean rows, boolean positions) {
     /**
      * An answer.
      *
@@ -32,7 +32,7 @@ record Doubts(Dialect dialect, boolean whole, boolean rows, boolean positions) {
         if (dialect == Dialect.MYSQL && column && positions) {
             return new Answer(true, "");
         }
-        if (dialect.startIsOld() || whole) {
+        if (exported) {
             return new Answer(
                     false,
                     "the file gives its start value but not its current position; "

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * What matters of a value or a default: whether it is a literal or a bare draw, and which sequences
@@ -42,6 +43,12 @@ final class Expression {
 
     /** MySQL's ways to name a column in ON DUPLICATE KEY UPDATE. */
     private static final Set<String> PROPOSED = Set.of("VALUES", "VALUE", "LAST_INSERT_ID");
+
+    /** Common functions of seed data. In PostgreSQL, any other function may return several rows. */
+    private static final Pattern SCALAR =
+            Pattern.compile(
+                    "NOW|CURRENT_\\w+|COALESCE|CONCAT|LOWER|UPPER|MD5|CRYPT|GEN_SALT|GEN_RANDOM_UUID"
+                            + "|UUID_GENERATE_V4|TO_DATE|TO_TIMESTAMP|MIN|MAX");
 
     private final Contents contents;
     private final StringBuilder literal = new StringBuilder();
@@ -90,6 +97,12 @@ final class Expression {
     /** The functions that it calls and the file does not define, in upper case. */
     Set<String> functions() {
         return functions;
+    }
+
+    /** Whether it is certain to give one value in a select list, and not a set of them. */
+    boolean isScalar() {
+        return !contents.dialect().columnsHaveSequences()
+                || (routines.isEmpty() && functions.stream().allMatch(SCALAR.asMatchPredicate()));
     }
 
     /** Whether it is just this column, perhaps of the row that ON CONFLICT proposed. */
@@ -163,7 +176,7 @@ final class Expression {
     private void word(Tokens tokens, String word) throws IOException {
         conditional |= CONDITIONS.contains(word);
         switch (word) {
-            case "CAST", "TO_NUMBER" -> {}
+            case "CAST" -> {}
             case "AS" -> inType = true;
             case "NULL" -> is(Kind.NULL);
             case "DEFAULT" -> is(Kind.DEFAULT);
@@ -180,7 +193,10 @@ final class Expression {
         int last = name.size() - 1;
         String function = last < 0 ? "" : name.get(last).toUpperCase(Locale.ROOT);
         boolean call = tokens.isNext('(');
-        if (call && (function.equals("NEXTVAL") || function.equals("SETVAL"))) {
+        conditional |= call && CONDITIONS.contains(function);
+        if (call && function.equals("TO_NUMBER") && last == 0) {
+            return; // a cast
+        } else if (call && (function.equals("NEXTVAL") || function.equals("SETVAL"))) {
             tokens.next();
             conditional |= function.equals("SETVAL");
             draw(SequenceArgument.read(tokens, contents));
@@ -223,7 +239,7 @@ final class Expression {
     }
 
     /** Applies what one evaluation does; returns the value that it drew last, if that is known. */
-    @Nullable BigInteger runOnce(long line) {
+    @Nullable BigInteger runOnce(Line line) {
         if (draws.isEmpty() && routines.isEmpty() && !computedName) {
             return null;
         } else if (conditional || computedName) {
@@ -247,7 +263,7 @@ final class Expression {
         }
     }
 
-    private void callRoutines(long line) {
+    private void callRoutines(Line line) {
         for (String routine : routines) {
             contents.code()
                     .run(

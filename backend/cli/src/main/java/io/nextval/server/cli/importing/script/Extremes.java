@@ -73,7 +73,7 @@ final class Extremes {
         unknown = unknown == null ? other.unknown : unknown;
     }
 
-    void addUnknown(long line, String cause) {
+    void addUnknown(Line line, String cause) {
         if (unknown == null) {
             unknown = new Unknown(line, cause);
         }

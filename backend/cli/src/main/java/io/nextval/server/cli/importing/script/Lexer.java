@@ -2,6 +2,8 @@ package io.nextval.server.cli.importing.script;
 
 import io.nextval.server.text.UnreadableTextException;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -28,57 +30,6 @@ class Lexer {
 
     /** Longer than any name and any number. */
     static final int KEPT_CHARS = 1024;
-
-    /** What begins a statement of SQL Server on a line of its own, without any end before. */
-    private static final Set<String> BEGINNERS =
-            Set.of(
-                    "SET",
-                    "USE",
-                    "DROP",
-                    "PRINT",
-                    "SELECT",
-                    "DELETE",
-                    "TRUNCATE",
-                    "DECLARE",
-                    "BULK",
-                    "GRANT",
-                    "DENY",
-                    "REVOKE");
-
-    /** What does so anywhere, except in a statement that grants or revokes it. */
-    private static final Set<String> CHANGERS =
-            Set.of(
-                    "CREATE",
-                    "ALTER",
-                    "INSERT",
-                    "UPDATE",
-                    "MERGE",
-                    "DBCC",
-                    "EXEC",
-                    "EXECUTE",
-                    "IF",
-                    "WHILE",
-                    "GOTO",
-                    "ROLLBACK");
-
-    /** After one of these, such a word goes on with the statement. */
-    private static final Set<String> CONTINUED =
-            Set.of(
-                    "OR",
-                    "THEN",
-                    "BULK",
-                    "FOR",
-                    "TABLE",
-                    "SEQUENCE",
-                    "COLUMN",
-                    "CONSTRAINT",
-                    "INDEX",
-                    "VIEW",
-                    "PROCEDURE",
-                    "FUNCTION",
-                    "TRIGGER",
-                    "SCHEMA",
-                    "DATABASE");
 
     private static final int SHOWN_CHARS_MAX = 40;
 
@@ -118,6 +69,7 @@ class Lexer {
 
     private final Characters in;
     private final Spaces spaces;
+    private final StatementStarts starts;
     private final Dialect dialect;
     private final String file;
     private final StringBuilder text = new StringBuilder();
@@ -131,9 +83,10 @@ class Lexer {
     private boolean batchEnd;
     private boolean escapes;
     private boolean repeatedBatch;
-    private long line = 1;
-    private String firstWord = "";
-    private String previousWord = "";
+    private boolean procedural;
+    private @Nullable Unknown missingEnd;
+    private Line line;
+
     private int depth;
 
     Lexer(Characters in, Dialect dialect, String file) {
@@ -141,6 +94,8 @@ class Lexer {
         this.dialect = dialect;
         this.file = file;
         this.spaces = new Spaces(in, dialect, file);
+        this.starts = new StatementStarts(in, dialect);
+        this.line = new Line(file, in.line());
         this.escapes = dialect == Dialect.MYSQL;
     }
 
@@ -179,7 +134,7 @@ class Lexer {
     }
 
     /** The line that the token begins on. */
-    long line() {
+    Line line() {
         return line;
     }
 
@@ -252,6 +207,11 @@ class Lexer {
         return kind == Kind.WORD ? text.toString().toUpperCase(Locale.ROOT) : "";
     }
 
+    /** The name of a function, type or setting in upper case, quoted or not; else empty. */
+    String identifier() {
+        return isName() ? text.toString().toUpperCase(Locale.ROOT) : "";
+    }
+
     boolean isSymbol(char symbol) {
         return kind == Kind.SYMBOL && text.charAt(0) == symbol;
     }
@@ -284,7 +244,7 @@ class Lexer {
         } else {
             scan(true);
         }
-        firstWord = dialect == Dialect.SQL_SERVER ? word() : "";
+        starts.begin(word());
         return kind != Kind.END;
     }
 
@@ -318,15 +278,17 @@ class Lexer {
                 "has the unresolved placeholder "
                         + shown(text)
                         + " in line "
-                        + line
+                        + line.number()
                         + "; replace the placeholders, or import from the database");
     }
 
     private void scan(boolean fresh) throws IOException {
-        previousWord = dialect == Dialect.SQL_SERVER ? word() : "";
+
         text.setLength(0);
         boolean first = spaces.skip();
-        line = in.line();
+        if (line.number() != in.line()) {
+            line = new Line(file, in.line());
+        }
         int c = in.peek();
         if (c == Characters.END) {
             ended = true;
@@ -339,7 +301,8 @@ class Lexer {
             throw placeholder(in.ahead());
         } else if (c == '\\' && !fresh && dialect.columnsHaveSequences()) {
             end(0, false); // a command of psql, such as \gexec, ends the statement
-        } else if (fresh && (c == '\\' || (first && (c == '@' || c == ':' || c == '!')))) {
+        } else if (fresh
+                && (c == '\\' || (first && !procedural && (c == '@' || c == ':' || c == '!')))) {
             restOfLine();
         } else if (c == '\'') {
             quoted(Kind.STRING, '\'', escapes);
@@ -350,10 +313,61 @@ class Lexer {
         } else if (c == '$' && spaces.skipDollarQuote()) {
             kind = Kind.STRING;
         } else if (isWordPart(c)) {
-            word(fresh, first);
+            word(fresh && !procedural, first);
         } else {
             symbol();
         }
+        if (!fresh && kind != Kind.END && depth == 0) {
+            checkForStart(first);
+        }
+    }
+
+    /** SQL Server needs no semicolon between statements. Other databases reject such a file. */
+    private void checkForStart(boolean first) throws IOException {
+        if (!starts.isStart(token(), first)) {
+            return;
+        } else if (dialect == Dialect.SQL_SERVER) {
+            back();
+            endHere();
+        } else if (!procedural) {
+            lacksEnd(text(), "add a semicolon before it");
+        }
+    }
+
+    /** The word or symbol; without an allocation for those between the rows of an INSERT. */
+    private String token() {
+        return kind != Kind.SYMBOL ? word() : isSymbol(',') ? "," : isSymbol(')') ? ")" : text();
+    }
+
+    /**
+     * Notes that a token on this line begins a statement, although the one before it has not ended.
+     */
+    void lacksEnd(String token, String repair) {
+        if (missingEnd == null) {
+            missingEnd =
+                    new Unknown(
+                            line,
+                            shown(token)
+                                    + " seems to begin a statement, but the previous one has not ended",
+                            repair + ". If the file joins migrations, import their folder");
+        }
+    }
+
+    /** The first missing end since the last call; null if there was none. */
+    @Nullable Unknown takeMissingEnd() {
+        Unknown missing = missingEnd;
+        missingEnd = null;
+        return missing;
+    }
+
+    /** Whether the next tokens are procedural code, which nests statements and has no commands. */
+    void procedural(boolean on) {
+        procedural = on;
+    }
+
+    /** The current statement creates or alters this kind of object. */
+    void defines(String object) {
+        starts.defines(object);
     }
 
     /** Flyway's {@code ${name}}, sqlcmd's {@code $(name)} and the marks of template engines. */
@@ -402,19 +416,15 @@ class Lexer {
             keep((char) in.read());
         }
         boolean quoted = in.peek() == '\'' || in.peek() == '&';
-        if ((quoted && text.length() <= 2 && prefixed(word()))
-                || !(first || dialect == Dialect.SQL_SERVER)) {
+        if ((quoted && text.length() <= 2 && prefixed(word())) || !first) {
             return;
         }
         String word = word();
         if (dialect == Dialect.SQL_SERVER) {
-            if (first && word.equals("GO")) {
+            if (word.equals("GO")) {
                 restOfLine();
                 repeatedBatch |= text().matches("(?is)GO\\s+\\d.*");
                 end(0, true);
-            } else if (!fresh && depth == 0 && beginsStatement(word, first)) {
-                back();
-                endHere();
             }
         } else if (fresh
                 && (word.equals("DELIMITER")
@@ -424,25 +434,6 @@ class Lexer {
                 spaces.delimiter(text().substring(word.length()).strip());
             }
         }
-    }
-
-    /** SQL Server needs no semicolon between statements. */
-    private boolean beginsStatement(String word, boolean first) throws IOException {
-        if (CHANGERS.contains(word)
-                && !first
-                && (CONTINUED.contains(previousWord)
-                        || Set.of("GRANT", "DENY", "REVOKE").contains(firstWord))) {
-            return false;
-        } else if (!CHANGERS.contains(word) && !(first && BEGINNERS.contains(word))) {
-            return false;
-        }
-        String next = Words.first(in.ahead());
-        return switch (word) {
-            case "ALTER", "DROP" -> !next.equals("column") && !next.equals("constraint");
-            case "UPDATE" -> !Set.of("cascade", "no", "set", "statistics").contains(next);
-            case "SET" -> !firstWord.equals("UPDATE") || next.equals("identity_insert");
-            default -> true;
-        };
     }
 
     /** Texts and names with letters in front: N'…', E'…', Q'[…]', U&"…". */
@@ -518,7 +509,7 @@ class Lexer {
 
     /** Reads the rows after a COPY that has ended. */
     void copyRows(List<Column> columns, Runnable rowEnd) throws IOException {
-        new CopyRows(in, spaces, columns, rowEnd).read();
+        new CopyRows(in, file, spaces, columns, rowEnd).read();
     }
 
     private static boolean isDigit(int c) {

@@ -39,12 +39,12 @@ final class Queries {
         Set<Counter> used = new LinkedHashSet<>();
         boolean series = false;
         do {
-            if (tokens.accept("PG_CATALOG")) {
+            if (tokens.acceptName("PG_CATALOG")) {
                 tokens.accept('.');
             }
-            if (tokens.accept("SETVAL") && tokens.accept('(')) {
+            if (tokens.acceptName("SETVAL") && tokens.accept('(')) {
                 setval(used);
-            } else if (tokens.accept("SET_CONFIG") && tokens.accept('(')) {
+            } else if (tokens.acceptName("SET_CONFIG") && tokens.accept('(')) {
                 setConfig();
             }
             if (!tokens.isNextOf(CLAUSES)) {
@@ -78,7 +78,7 @@ final class Queries {
             String word = tokens.word();
             if (word.equals("INTO")) {
                 into();
-            } else if (word.equals("FROM") && tokens.isNextOf(Set.of("DUAL", "SYS", "SYSIBM"))) {
+            } else if (word.equals("FROM") && tokens.isNextName(Set.of("DUAL", "SYS", "SYSIBM"))) {
                 if (!ONE_ROW.contains(last(tokens.name()).toLowerCase(Locale.ROOT))) {
                     used.forEach(sequence -> sequence.lose(why));
                 }
@@ -134,7 +134,7 @@ final class Queries {
     private @Nullable BigInteger position(int depth) throws IOException {
         if (!tokens.accept('(')) {
             return tokens.number();
-        } else if (!(tokens.accept("SELECT") && tokens.accept("MAX") && tokens.accept('('))) {
+        } else if (!(tokens.accept("SELECT") && tokens.acceptName("MAX") && tokens.accept('('))) {
             return null;
         }
         List<String> column = tokens.name();
@@ -168,7 +168,7 @@ final class Queries {
 
     /** After CALL, EXEC or EXECUTE. */
     void call() throws IOException {
-        if (tokens.isNextOf(Set.of("NEXT", "NEXTVAL"))) { // H2
+        if (tokens.isNextName(Set.of("NEXT", "NEXTVAL"))) { // H2
             query();
             return;
         }

@@ -2,13 +2,9 @@ package io.nextval.server.cli.importing.script;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 
-/** Finds the end of a routine, trigger, view or procedural block, and keeps its words. */
+/** Keeps the words of a routine, trigger, view or procedural block. */
 final class Routines {
-    /** What may follow the END of something that did not begin with BEGIN or CASE. */
-    private static final Set<String> LOOPS = Set.of("IF", "LOOP", "WHILE", "REPEAT", "FOR");
-
     private final Tokens tokens;
     private final Contents contents;
     private final Dialect dialect;
@@ -23,7 +19,7 @@ final class Routines {
     void routine() throws IOException {
         tokens.accept("BODY");
         String name = name();
-        contents.code().define(name, body(0));
+        contents.code().define(name, body(0, false));
     }
 
     /** After ALTER FUNCTION or ALTER VIEW, which may give it a new name or a new query. */
@@ -38,9 +34,10 @@ final class Routines {
     }
 
     /** After CREATE VIEW, DOMAIN or SYNONYM. */
-    void view(boolean materialized) throws IOException {
+    void view(String kind, boolean materialized) throws IOException {
         String name = name();
-        Words words = dialect == Dialect.SQL_SERVER ? body(0) : tokens.restAsWords();
+        boolean batch = dialect == Dialect.SQL_SERVER && kind.equals("VIEW");
+        Words words = batch ? body(0, true) : tokens.restAsWords();
         contents.code().define(name, words);
         if (materialized && !words.mention("with no data")) {
             contents.code()
@@ -62,7 +59,7 @@ final class Routines {
             // It counts for every event.
         }
         List<String> table = tokens.name();
-        Words words = body(0);
+        Words words = body(0, false);
         if (dialect.columnsHaveSequences()) {
             words.remove("execute"); // EXECUTE FUNCTION names the function
         }
@@ -77,40 +74,15 @@ final class Routines {
      * @param open 1 if that word was BEGIN
      */
     void block(int open) throws IOException {
-        contents.code().run(body(open), contents.because("a procedural block is not evaluated"));
+        contents.code()
+                .run(body(open, false), contents.because("a procedural block is not evaluated"));
     }
 
-    /** SQL Server's bodies end at GO, Oracle's at a slash, and others where nothing is open. */
-    private Words body(int opened) throws IOException {
-        boolean batches = dialect == Dialect.SQL_SERVER || dialect == Dialect.ORACLE;
+    private Words body(int open, boolean view) throws IOException {
         Words words = tokens.record();
-        int open = opened;
-        boolean ended =
-                tokens.kind() == Tokens.Kind.END && (batches ? tokens.isBatchEnd() : open == 0);
-        while (!ended && !tokens.isTextEnd()) {
-            boolean more = tokens.kind() == Tokens.Kind.END ? tokens.begin() : tokens.next();
-            String word = tokens.word();
-            if (word.equals("BEGIN") || word.equals("CASE")) {
-                open++;
-            } else if (word.equals("END")) {
-                tokens.next();
-                if (!LOOPS.contains(tokens.word())) {
-                    open--;
-                    if (!tokens.word().equals("CASE")) {
-                        tokens.back();
-                    }
-                }
-                more = tokens.kind() != Tokens.Kind.END;
-            }
-            ended =
-                    batches
-                            ? tokens.isBatchEnd()
-                            : !more && (open <= 0 || tokens.hasOwnDelimiter());
-        }
+        boolean ended = new Body(tokens, dialect, open, view).skip();
         tokens.stopRecording();
-        if (tokens.isTextEnd()
-                && dialect != Dialect.SQL_SERVER
-                && (open > 0 || dialect == Dialect.ORACLE)) {
+        if (!ended) {
             // What looks like its body may be statements of the file.
             contents.code().run(words, contents.because("a routine has no end"));
         }

@@ -19,11 +19,11 @@ final class SequenceArgument {
         int depth = tokens.depth();
         while (tokens.accept('(')
                 || tokens.accept("CAST")
-                || (tokens.accept("PG_CATALOG") && tokens.accept('.'))) {
+                || (tokens.acceptName("PG_CATALOG") && tokens.accept('.'))) {
             // These only wrap the name.
         }
         Counter sequence = null;
-        if (tokens.accept("PG_GET_SERIAL_SEQUENCE")) {
+        if (tokens.acceptName("PG_GET_SERIAL_SEQUENCE")) {
             sequence = ofColumn(tokens, contents);
         } else if (tokens.next() && tokens.kind() == Tokens.Kind.STRING) {
             List<String> name = tokens.nameInText();
@@ -65,7 +65,7 @@ final class SequenceArgument {
             plain &=
                     tokens.isSymbol(')')
                             || (inType
-                                    && (tokens.kind() == Tokens.Kind.WORD
+                                    && (tokens.isName()
                                             || tokens.isSymbol(':')
                                             || tokens.isSymbol('.')));
         }

@@ -136,7 +136,7 @@ final class Settings {
 
     /** After RESET. */
     void reset() throws IOException {
-        if (tokens.accept("SEARCH_PATH") || tokens.accept("ALL")) {
+        if (tokens.acceptName("SEARCH_PATH") || tokens.accept("ALL")) {
             contents.path(List.of());
         }
     }

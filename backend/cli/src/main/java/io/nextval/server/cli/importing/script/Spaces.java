@@ -3,6 +3,7 @@ package io.nextval.server.cli.importing.script;
 import io.nextval.server.text.UnreadableTextException;
 
 import java.io.IOException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What is between tokens, and the ends of texts: blanks, comments, dollar quotes, delimiters. */
@@ -15,6 +16,13 @@ final class Spaces {
 
     private static final Pattern LAST_LINE =
             Pattern.compile("^ (Dump completed|PostgreSQL database (cluster )?dump complete)");
+
+    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*.*?(\\*/|\\z)|--[^\n]*");
+
+    /** goose, sql-migrate and dbmate keep a migration and its undo script in one file. */
+    private static final Pattern SECTION =
+            Pattern.compile(
+                    "(?i)\\s*(?:--)?\\s*(?:\\+goose\\s+|\\+migrate\\s+|migrate:)(up|down)\\b");
 
     private final Characters in;
     private final Dialect dialect;
@@ -77,6 +85,11 @@ final class Spaces {
         }
     }
 
+    /** A text without what looks like comments, also in strings: for recognising, not reading. */
+    static String withoutComments(String text) {
+        return COMMENT.matcher(text).replaceAll(" ");
+    }
+
     /** Text that was copied from a page has spaces that do not break, and marks within. */
     static boolean isSpace(int c) {
         return c <= ' ' || c == 0xA0 || c == 0xFEFF;
@@ -95,6 +108,22 @@ final class Spaces {
             }
             delimiter(text.toString());
         }
+        String comment = restOfLine();
+        lastLine |= LAST_LINE.matcher(comment).find();
+        if (isSection(comment, "down")) {
+            while (in.read() != Characters.END && !isSection(restOfLine(), "up")) {
+                // The undo script does not run.
+            }
+        }
+    }
+
+    private static boolean isSection(String line, String direction) {
+        Matcher section = SECTION.matcher(line);
+        return section.lookingAt() && section.group(1).equalsIgnoreCase(direction);
+    }
+
+    /** Moves to the end of the line, and returns the beginning of what it has skipped. */
+    private String restOfLine() throws IOException {
         StringBuilder text = new StringBuilder();
         for (int c = in.peek(); c != '\n' && c != Characters.END; c = in.peek()) {
             if (text.length() < TAG_CHARS_MAX) {
@@ -102,7 +131,7 @@ final class Spaces {
             }
             in.read();
         }
-        lastLine |= LAST_LINE.matcher(text).find();
+        return text.toString();
     }
 
     /** MySQL runs what is in a comment that begins with an exclamation mark and a version. */

@@ -152,6 +152,10 @@ final class Statements {
                 }
                 any = true;
                 tokens.skipStatement();
+                Unknown missingEnd = tokens.takeMissingEnd();
+                if (missingEnd != null) {
+                    contents.failAll(missingEnd);
+                }
             }
             conditional &= !tokens.isBatchEnd();
             if (tokens.isRepeatedBatch()) {
@@ -232,7 +236,7 @@ final class Statements {
         } else {
             throw tokens.refusal(
                     "is not an SQL script: line "
-                            + tokens.line()
+                            + tokens.line().number()
                             + " begins with "
                             + tokens.shown()
                             + ". Import from the database itself, or from SQL that its dump or migration tool writes");
@@ -260,6 +264,7 @@ final class Statements {
                 modifiers.add(word);
             }
         }
+        tokens.defines(kind);
         boolean replace = modifiers.mention("replace");
         boolean temporary = modifiers.hasAny(Set.of("temp", "temporary"));
         if (kind.isEmpty()) {
@@ -283,7 +288,7 @@ final class Statements {
         } else if (create || (dialect == Dialect.SQL_SERVER && !OTHER_OBJECTS.contains(kind))) {
             code(kind, modifiers.mention("materialized"));
         } else if (kind.equals("DOMAIN")) {
-            routines.view(false);
+            routines.view(kind, false);
         } else if (ROUTINES.contains(kind) || VIEWS.contains(kind)) {
             routines.alter();
         }
@@ -293,7 +298,7 @@ final class Statements {
         if (kind.equals("TRIGGER") || kind.equals("RULE")) {
             routines.trigger(kind.equals("RULE") ? "TO" : "ON");
         } else if (VIEWS.contains(kind)) {
-            routines.view(materialized);
+            routines.view(kind, materialized);
         } else if (ROUTINES.contains(kind) || (kind.equals("TYPE") && tokens.accept("BODY"))) {
             routines.routine();
         }

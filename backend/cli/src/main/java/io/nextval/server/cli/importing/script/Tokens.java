@@ -44,7 +44,7 @@ final class Tokens extends Lexer {
     Tokens inText() {
         Tokens tokens =
                 new Tokens(
-                        new Characters(new StringReader(text()), KEPT_CHARS, line()),
+                        new Characters(new StringReader(text()), KEPT_CHARS, line().number()),
                         dialect,
                         file);
         tokens.withinStatement();
@@ -113,6 +113,21 @@ final class Tokens extends Lexer {
         }
         back();
         return false;
+    }
+
+    /** Moves on if the next token is this name, quoted or not. A quoted keyword is no keyword. */
+    boolean acceptName(String name) throws IOException {
+        if (next() && identifier().equals(name)) {
+            return true;
+        }
+        back();
+        return false;
+    }
+
+    boolean isNextName(Set<String> names) throws IOException {
+        boolean is = next() && names.contains(identifier());
+        back();
+        return is;
     }
 
     /** Moves on if the next token is this symbol. */

@@ -3,17 +3,22 @@ package io.nextval.server.cli.importing.script;
 /**
  * Why the reader does not know something.
  *
- * @param line of the file, from 1
  * @param cause a clause such as "a value is computed"
+ * @param repair a change to the file that removes the cause; empty if there is none
  */
-record Unknown(long line, String cause) {
-    /** For the report, with the remedy that always works. */
-    String describe(String file) {
-        return file
+record Unknown(Line line, String cause, String repair) {
+    Unknown(Line line, String cause) {
+        this(line, cause, "");
+    }
+
+    /** For the report, with the repair or else the remedy that always works. */
+    String describe(String remedy) {
+        return line.file()
                 + ", line "
-                + line
+                + line.number()
                 + ": "
                 + cause
-                + "; load the file into a database and import from that";
+                + "; "
+                + (repair.isEmpty() ? remedy : repair);
     }
 }

@@ -148,7 +148,7 @@ final class UnreadCode {
     }
 
     /** Rows of the table change. If it is a view or a synonym, those of other tables do. */
-    void fireTriggers(Table table, long line) {
+    void fireTriggers(Table table, Line line) {
         if (!table.ordered && defines(table.place.object())) {
             run(
                     Words.of("insert " + table.place.object()),
