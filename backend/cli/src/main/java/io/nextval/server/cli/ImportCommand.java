@@ -30,6 +30,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -71,8 +72,8 @@ final class ImportCommand implements Callable<Integer> {
             required = true,
             paramLabel = "URL|FILE",
             description =
-                    "Source: a JDBC URL such as jdbc:postgresql://HOST/DATABASE, or a SQL"
-                            + " dump file.")
+                    "Source: a JDBC URL such as jdbc:postgresql://HOST/DATABASE, a SQL"
+                            + " dump file, or a folder of migrations.")
     private String from = "";
 
     @Option(
@@ -231,6 +232,14 @@ final class ImportCommand implements Callable<Integer> {
                     "--from-user, --from-password, --from-password-file and"
                             + " --driver-jar apply only to a database, but --from names the file "
                             + file);
+        }
+        if (Files.isDirectory(file)) {
+            Dump dump = new ImportFile(file, encoding, dialect).readFolder(!noColumns, streams);
+            try (Connection cluster = open(target())) {
+                return print(
+                        file.toString(),
+                        Importer.run(dump, schemas, reading(), cluster, writing()));
+            }
         }
         if (DumpMarks.isDump(file, encoding)) {
             return load(file, encoding, file.toString());

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.console.ProgressBar;
+import io.nextval.server.cli.importing.migrations.MigrationFolder;
 import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.server.cli.importing.script.Dump;
 import io.nextval.server.cli.terminal.Streams;
@@ -17,12 +18,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
 /**
- * The dump file that {@code import} reads. Shows a progress bar if standard error is a terminal.
+ * The dump file or folder of migrations that {@code import} reads. Shows a progress bar for a file
+ * if standard error is a terminal.
  */
 public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialect dialect) {
     private static final long MEGABYTE = 1_000_000;
 
-    /** The file that {@code --from} names; null if it is the URL of a database. */
+    /** The file or folder that {@code --from} names; null if it is the URL of a database. */
     public static @Nullable Path path(String from) {
         if (from.isBlank() || from.matches("(?is)(jdbc:|[a-z][a-z0-9+]+://).*")) {
             return null;
@@ -35,14 +37,11 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
         }
         String problem =
                 "does not exist; --from takes a file, or a URL such as jdbc:postgresql://…";
-        if (Files.isDirectory(path)) {
-            boolean archive = Files.exists(path.resolve("toc.dat"));
+        if (Files.exists(path.resolve("toc.dat"))) {
             problem =
-                    archive
-                            ? "is a pg_dump archive; pg_restore -f dump.sql "
-                                    + path
-                                    + " converts it to plain SQL"
-                            : "is a directory; --from takes a file";
+                    "is a pg_dump archive; pg_restore -f dump.sql "
+                            + path
+                            + " converts it to plain SQL";
         } else if (Files.exists(path)) {
             problem = Files.isReadable(path) ? "" : "cannot be read";
         }
@@ -66,6 +65,15 @@ public record ImportFile(Path path, @Nullable Charset encoding, @Nullable Dialec
                 bar.clear();
             }
         }
+    }
+
+    /** Reads the folder of migrations, and tells the user which of its files count. */
+    public Dump readFolder(boolean columns, Streams streams) throws IOException {
+        MigrationFolder folder = MigrationFolder.of(path, encoding);
+        Dump dump = folder.read(encoding, dialect, columns);
+        streams.err().println(folder.summary());
+        folder.notices().forEach(streams.err()::println);
+        return dump;
     }
 
     /** Reports the bytes read to a progress bar. */
