@@ -1,6 +1,7 @@
 package io.nextval.hibernate;
 
 import org.hibernate.MappingException;
+import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -10,6 +11,7 @@ import java.util.List;
 /** What an annotation says of its sequence, checked. */
 record Definition(
         String where,
+        boolean isPrimitive,
         SequenceName sequence,
         int allocationSize,
         String key,
@@ -36,6 +38,7 @@ record Definition(
         }
         return new Definition(
                 where,
+                type(member).isPrimitive(),
                 SequenceName.of(annotation.schema(), annotation.value(), where),
                 allocationSize,
                 annotation.key(),
@@ -44,6 +47,13 @@ record Definition(
                 annotation.startWith(),
                 annotation.incrementBy(),
                 SeriesOptions.of(annotation, where));
+    }
+
+    /** Whether a value of the attribute is no number: null, a blank text, or 0 in a primitive. */
+    boolean isUnset(@Nullable Object value) {
+        return value == null
+                || (value instanceof String text && text.isBlank())
+                || (isPrimitive && value instanceof Number number && number.longValue() == 0);
     }
 
     /** Whether each number is drawn when it is needed, and never as part of a block. */
@@ -97,6 +107,7 @@ record Definition(
         }
         return new Definition(
                 where,
+                isPrimitive,
                 sequence,
                 allocationSize,
                 key,

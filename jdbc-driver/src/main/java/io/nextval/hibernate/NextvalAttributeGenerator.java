@@ -23,9 +23,7 @@ public final class NextvalAttributeGenerator
     private static final long serialVersionUID = 1L;
 
     private transient @Nullable AttributeNumbers numbers;
-
-    /** Whether the attribute is primitive, in which case 0 means that it is not set. */
-    private boolean isPrimitive;
+    private transient @Nullable Definition definition;
 
     /** Creates a generator; called by Hibernate. */
     public NextvalAttributeGenerator() {}
@@ -33,8 +31,7 @@ public final class NextvalAttributeGenerator
     @Override
     public void initialize(
             NextvalSequence annotation, Member member, GeneratorCreationContext context) {
-        Definition definition = Definition.of(annotation, member);
-        isPrimitive = Definition.type(member).isPrimitive();
+        definition = Definition.of(annotation, member);
         IdType type =
                 IdType.of(
                         context.getProperty().getType().getReturnedClass(),
@@ -52,13 +49,9 @@ public final class NextvalAttributeGenerator
             Object owner,
             @Nullable Object current,
             EventType event) {
-        return current == null || isUnset(current)
+        return current == null || requireNonNull(definition).isUnset(current)
                 ? requireNonNull(numbers).next(session, owner)
                 : current;
-    }
-
-    private boolean isUnset(Object value) {
-        return isPrimitive && value instanceof Number number && number.longValue() == 0;
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class NextvalMappings implements Integrator {
                 }
             }
             attributes.forEach(attribute -> checkArguments(attribute, factory));
+            NumberListeners.register(factory, metadata, attributes);
             new SequencePlaces(cluster, factory).prepare(attributes);
         }
 

@@ -32,7 +32,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>An id is assigned when the entity is persisted. Any other attribute is assigned when the
- * entity is inserted, unless it already has a value.
+ * entity is inserted, unless it has a value by then. A blank text, and 0 in a primitive, count as
+ * no value.
  *
  * <p>Names follow SQL rules: they are folded to lower case unless they are in double quotes. In the
  * name or the schema, <code>{tenant}</code> is replaced by the session's tenant identifier.

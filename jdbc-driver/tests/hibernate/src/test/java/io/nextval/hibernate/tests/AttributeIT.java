@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.nextval.hibernate.NextvalSequence;
 
+import jakarta.persistence.Column;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Embedded;
@@ -154,6 +155,9 @@ final class AttributeIT {
                 Arguments.of(Versioned.class, "'@Version'"),
                 Arguments.of(Forgotten.class, "Forgotten.number"),
                 Arguments.of(InGetter.class, "InGetter.getNumber"),
+                Arguments.of(
+                        NotInserted.class,
+                        "NotInserted.number has @NextvalSequence, but its column is not insertable"),
                 Arguments.of(Lines.class, "Line.number"));
     }
 
@@ -264,6 +268,15 @@ final class AttributeIT {
         @Version
         @NextvalSequence("s")
         @Nullable Long version;
+    }
+
+    @Entity(name = "NotInserted")
+    static class NotInserted {
+        @Id @GeneratedValue @Nullable Long id;
+
+        @Column(insertable = false)
+        @NextvalSequence("s")
+        @Nullable Long number;
     }
 
     @Entity(name = "Forgotten")

@@ -7,12 +7,15 @@ import jakarta.persistence.Id;
 
 import org.jspecify.annotations.Nullable;
 
-/** An entity whose ids are the cluster's. */
+/** An entity whose id and receipt number come from the cluster. */
 @Entity
 public class Purchase {
     @Id
     @NextvalSequence("purchases")
     private @Nullable Long id;
+
+    @NextvalSequence(value = "receipts", format = "R-{N}")
+    private @Nullable String receipt;
 
     private String customer = "";
 
@@ -25,6 +28,14 @@ public class Purchase {
 
     public @Nullable Long id() {
         return id;
+    }
+
+    public @Nullable String receipt() {
+        return receipt;
+    }
+
+    public void transferTo(String other) {
+        customer = other;
     }
 
     public String customer() {

@@ -15,6 +15,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import java.io.IOException;
 import java.sql.SQLException;
@@ -85,7 +87,29 @@ final class JpaIT {
                     .isEqualTo(ROWS);
             assertThat(purchases.findById(2L))
                     .hasValueSatisfying(found -> assertThat(found.customer()).isEqualTo("Ada"));
+            keepsTheNumbersOfEntitiesThatChangeAfterSave(context);
         }
+    }
+
+    private static void keepsTheNumbersOfEntitiesThatChangeAfterSave(
+            ConfigurableApplicationContext context) {
+        List<Purchase> changed = List.of(new Purchase("Ada"), new Purchase("Ada"));
+        new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                .executeWithoutResult(
+                        status ->
+                                changed.forEach(
+                                        each ->
+                                                context.getBean(Purchases.class)
+                                                        .save(each)
+                                                        .transferTo("Bob")));
+        assertThat(changed).extracting(Purchase::receipt).containsExactly("R-61", "R-62");
+        assertThat(
+                        context.getBean(JdbcClient.class)
+                                .sql(
+                                        "SELECT receipt FROM purchase WHERE customer = 'Bob' ORDER BY id")
+                                .query(String.class)
+                                .list())
+                .containsExactly("R-61", "R-62");
     }
 
     private static String url(String database) throws SQLException {
