@@ -44,7 +44,8 @@ final class AttributeNumbers {
         return new AttributeNumbers(cluster, attribute.definition(), attribute.type());
     }
 
-    Object next(SharedSessionContractImplementor session, Object entity) {
+    /** Draws a number. The entity is null for a row of an HQL INSERT. */
+    Object next(SharedSessionContractImplementor session, @Nullable Object entity) {
         Block block = block(session.getTenantIdentifierValue());
         SequenceName sequence = block.sequence();
         try {
@@ -61,9 +62,18 @@ final class AttributeNumbers {
         }
     }
 
-    private Map<Role, String> arguments(SharedSessionContractImplementor session, Object entity) {
+    private Map<Role, String> arguments(
+            SharedSessionContractImplementor session, @Nullable Object entity) {
         Map<Role, String> values = new EnumMap<>(Role.class);
         for (ArgumentAttribute each : arguments) {
+            if (entity == null) {
+                throw new HibernateException(
+                        definition.where()
+                                + ": an HQL INSERT cannot generate this id, because there is no"
+                                + " entity to read its "
+                                + each.role().element()
+                                + " from; persist an entity, or give the id in the statement");
+            }
             values.put(each.role(), each.text(session, entity));
         }
         return values;

@@ -81,7 +81,7 @@ public final class NextvalSequenceGenerator
     }
 
     @Override
-    public Object generate(SharedSessionContractImplementor session, Object entity) {
+    public Object generate(SharedSessionContractImplementor session, @Nullable Object entity) {
         return requireNonNull(numbers).next(session, entity);
     }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 
 import javax.sql.DataSource;
@@ -74,6 +75,21 @@ final class KeyIT {
     }
 
     @Test
+    void anHqlInsertMustGiveAKeyedId() {
+        try (SessionFactory factory = open(Voucher.class)) {
+            for (String rows : List.of("values ('a')", "values ('a'), ('b')", "select 'a'")) {
+                assertThatThrownBy(
+                                () -> Inserts.byHql(factory, "insert into Voucher(buyer) " + rows))
+                        .as(rows)
+                        .isInstanceOf(HibernateException.class)
+                        .hasMessageContainingAll("Voucher.id", "HQL INSERT", "its key");
+            }
+            Inserts.byHql(factory, "insert into Voucher(id, buyer) values (7, 'a')");
+            assertThat(Orm.ids(factory, Voucher.class)).containsExactly(7L);
+        }
+    }
+
+    @Test
     void refusesAKeyThatIsNoAttribute() {
         assertThatThrownBy(() -> open(Wrong.class))
                 .isInstanceOf(MappingException.class)
@@ -106,6 +122,15 @@ final class KeyIT {
             this.text = text;
             this.order = order;
         }
+    }
+
+    @Entity(name = "Voucher")
+    static class Voucher {
+        @Id
+        @NextvalSequence(value = "vouchers", key = "buyer")
+        @Nullable Long id;
+
+        @Nullable String buyer;
     }
 
     @Entity(name = "Wrong")
