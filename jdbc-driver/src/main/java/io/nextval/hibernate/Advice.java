@@ -56,7 +56,7 @@ final class Advice {
                         + definition.sequence()
                         + " returns "
                         + next
-                        + " next, so inserts will fail with duplicate keys. While the sequence"
+                        + " next, so it will repeat their numbers. While the sequence"
                         + " is not in use, run SELECT setval('"
                         + definition.sequence().readable().replace("'", "''")
                         + "', "
@@ -65,12 +65,30 @@ final class Advice {
                         + " first value");
     }
 
+    static void mayRepeat(Definition definition, Object example, boolean hasCounters) {
+        String sequence = definition.sequence().readable();
+        LOGGER.warning(
+                "there are rows with "
+                        + definition.where()
+                        + ", such as "
+                        + oneLine(example)
+                        + ", but the Nextval sequence "
+                        + definition.sequence()
+                        + " is new, so it may repeat their numbers. Before the first insert, run "
+                        + (hasCounters
+                                ? "ALTER SEQUENCE "
+                                        + sequence
+                                        + " ADVANCE COUNTERS (series, date, last number), with an"
+                                        + " entry for each series and period that has rows"
+                                : "SELECT advance('"
+                                        + sequence.replace("'", "''")
+                                        + "', last number)"));
+    }
+
     /** Logs each warning that came with the number of a key, such as that the number is void. */
     static void warnings(Definition definition, @Nullable SQLWarning first) {
         for (SQLWarning each = first; each != null; each = each.getNextWarning()) {
-            // The message has user text, which must not start a log line of its own.
-            String message =
-                    String.valueOf(each.getMessage()).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
+            String message = oneLine(each.getMessage());
             LOGGER.warning(definition.where() + ": " + message + " (" + each.getSQLState() + ")");
         }
     }
@@ -83,5 +101,10 @@ final class Advice {
                         + definition.sequence()
                         + " must start; if the table has rows, set startWith: "
                         + cause.getMessage());
+    }
+
+    /** User text must not start a log line of its own. */
+    private static String oneLine(@Nullable Object text) {
+        return String.valueOf(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");
     }
 }

@@ -39,9 +39,9 @@ record MappedAttribute(
                 context.getProperty());
     }
 
-    /** Queries for its greatest value, or the least; none where numbers cannot be compared. */
+    /** Returns a query for each table, for the attribute's greatest value or the least. */
     List<String> extremes(boolean greatest, SessionFactoryImplementor factory) {
-        if (property == null || type == IdType.STRING) {
+        if (property == null) {
             return List.of();
         }
         Value value = property.getValue();

@@ -159,6 +159,22 @@ final class NextvalCluster implements Service, Stoppable {
         }
     }
 
+    /** Whether a sequence with series or periods has no counter yet. */
+    boolean hasNoCounter(SequenceName sequence) throws SQLException {
+        try (Connection connection = open();
+                PreparedStatement search =
+                        connection.prepareStatement(
+                                "SELECT is_called FROM nextval.series"
+                                        + " WHERE sequence_schema = ? AND sequence_name = ? LIMIT 1")) {
+            search.setString(
+                    1, sequence.schema().isEmpty() ? connection.getSchema() : sequence.schema());
+            search.setString(2, sequence.name());
+            try (ResultSet rows = search.executeQuery()) {
+                return !rows.next();
+            }
+        }
+    }
+
     /** Creates the sequence, and the schema that it is said to be in, if they are not there. */
     void create(SequenceName sequence, long startWith, Definition wanted) throws SQLException {
         try (Connection connection = open();

@@ -2,21 +2,16 @@ package io.nextval.hibernate;
 
 import static java.util.Objects.requireNonNullElse;
 
-import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.tool.schema.spi.SchemaManagementException;
-import org.jspecify.annotations.Nullable;
 
-import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Creates the sequences of a factory, or looks for them, as schema generation is told. It comes
@@ -25,11 +20,11 @@ import java.util.Map;
  */
 final class SequencePlaces {
     private final NextvalCluster cluster;
-    private final SessionFactoryImplementor factory;
+    private final ExistingRows rows;
 
     SequencePlaces(NextvalCluster cluster, SessionFactoryImplementor factory) {
         this.cluster = cluster;
-        this.factory = factory;
+        this.rows = new ExistingRows(factory);
     }
 
     /**
@@ -79,7 +74,9 @@ final class SequencePlaces {
         for (MappedAttribute each : users) {
             // START applies to every counter, so the rows of one counter must not move it.
             BigInteger used =
-                    wanted.options().hasCounters() ? null : used(each, wanted.incrementBy() > 0);
+                    wanted.options().hasCounters()
+                            ? null
+                            : rows.extreme(each, wanted.incrementBy() > 0);
             if (used != null) {
                 begin = behind(used, begin, wanted.incrementBy(), each.type());
             }
@@ -89,24 +86,42 @@ final class SequencePlaces {
         } catch (SQLException e) {
             throw ClusterErrors.of("could not create sequence " + name, e);
         }
+        for (MappedAttribute each : users) {
+            warnOfRepeats(each, wanted.options());
+        }
     }
 
     /**
-     * Compares a sequence with the rows that use it, by their ids only, whose index tells the
-     * greatest at once.
+     * Compares a sequence with the annotations and the rows. Only an id is sure to have an index,
+     * so other columns are read only while the sequence is unused.
      */
     private void compare(SequenceName name, long step, List<MappedAttribute> users)
             throws SQLException {
         SeriesOptions actual = requireNonNullElse(cluster.options(name), SeriesOptions.NONE);
+        Long next = actual.hasCounters() ? null : cluster.next(name, step);
+        boolean isUnused =
+                actual.hasCounters() ? cluster.hasNoCounter(name) : Objects.equals(next, 1L);
         for (MappedAttribute each : users) {
             compareOptions(each, actual);
             cluster.advice().compareStep(each.definition(), name, step);
-            BigInteger used = each.isId() && !actual.hasCounters() ? used(each, step > 0) : null;
-            if (used != null) {
-                Long next = cluster.next(name, step);
-                if (next != null && isReached(used, next, step)) {
+            if (isUnused) {
+                warnOfRepeats(each, actual);
+            }
+            if (next != null && (each.isId() || isUnused)) {
+                BigInteger used = rows.extreme(each, step > 0);
+                if (used != null && isReached(used, next, step)) {
                     Advice.behind(each.definition(), next, used);
                 }
+            }
+        }
+    }
+
+    /** Warns of rows whose values do not show how far the sequence must advance. */
+    private void warnOfRepeats(MappedAttribute attribute, SeriesOptions options) {
+        if (attribute.type() == IdType.STRING || options.hasCounters()) {
+            Object example = rows.example(attribute);
+            if (example != null) {
+                Advice.mayRepeat(attribute.definition(), example, options.hasCounters());
             }
         }
     }
@@ -153,48 +168,5 @@ final class SequencePlaces {
         BigInteger next = used.subtract(from).divide(by).add(BigInteger.ONE).multiply(by).add(from);
         boolean fits = next.bitLength() < Long.SIZE && type.holds(next.longValue());
         return fits ? next.longValue() : begin;
-    }
-
-    /** The greatest value that rows have, or the least; null if there is none. */
-    private @Nullable BigInteger used(MappedAttribute attribute, boolean greatest) {
-        if (!hasOneDatabase()) {
-            return null;
-        }
-        BigInteger most = null;
-        for (String query : attribute.extremes(greatest, factory)) {
-            try {
-                BigDecimal value = ask(query);
-                BigInteger number = value == null ? null : value.toBigInteger();
-                if (number != null && (most == null || (number.compareTo(most) > 0) == greatest)) {
-                    most = number;
-                }
-            } catch (SQLException e) {
-                Advice.unseen(attribute.definition(), e);
-            }
-        }
-        return most;
-    }
-
-    /**
-     * Whether the entities have one database: not one for each tenant, and no cluster, which has no
-     * tables.
-     */
-    private boolean hasOneDatabase() {
-        return !factory.getSessionFactoryOptions().isMultiTenancyEnabled()
-                && !(factory.getJdbcServices().getDialect() instanceof NextvalDialect);
-    }
-
-    private @Nullable BigDecimal ask(String query) throws SQLException {
-        JdbcConnectionAccess access = factory.getJdbcServices().getBootstrapJdbcConnectionAccess();
-        Connection connection = access.obtainConnection();
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(query)) {
-            return row.next() ? row.getBigDecimal(1) : null;
-        } finally {
-            if (!connection.getAutoCommit()) {
-                connection.rollback();
-            }
-            access.releaseConnection(connection);
-        }
     }
 }
