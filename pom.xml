@@ -110,6 +110,7 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <spring-data-jdbc.version>4.1.2</spring-data-jdbc.version>
     <eclipselink.version>4.0.9</eclipselink.version>
+    <exposed.version>1.6.1</exposed.version>
     <mybatis.version>3.5.19</mybatis.version>
     <liquibase.version>4.33.0</liquibase.version>
     <flyway.version>13.12.0</flyway.version>

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -43,5 +46,24 @@ final class JooqRecipeIT {
                 .containsExactly(100L, 101L, 102L, 103L);
         assertThat(Sql.numbers(POSTGRES.url(), "SELECT id FROM orders WHERE item = 'sugar'"))
                 .containsExactly(102L);
+    }
+
+    @Test
+    void eachCallInOneTransactionDrawsNewNumbers() throws SQLException {
+        try (Connection application = POSTGRES.connect();
+                Connection nextval = DriverManager.getConnection(NEXTVAL)) {
+            application.setAutoCommit(false);
+            nextval.setAutoCommit(false);
+            JooqOrders orders =
+                    new JooqOrders(
+                            new SingleConnectionDataSource(application, true),
+                            new SingleConnectionDataSource(nextval, true));
+            assertThat(List.of(orders.insert("tea"), orders.insert("tea"), orders.insert("tea")))
+                    .containsExactly(100L, 101L, 102L);
+            assertThat(orders.insertAll(List.of("tea", "tea"))).containsExactly(103L, 104L);
+            assertThat(orders.insertAll(List.of("tea", "tea"))).containsExactly(105L, 106L);
+            application.commit();
+        }
+        assertThat(Sql.numbers(POSTGRES.url(), "SELECT count(*) FROM orders")).containsExactly(7L);
     }
 }

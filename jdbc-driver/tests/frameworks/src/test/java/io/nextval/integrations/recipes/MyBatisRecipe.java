@@ -1,6 +1,8 @@
 package io.nextval.integrations.recipes;
 
 import org.apache.ibatis.annotations.Insert;
+import org.apache.ibatis.annotations.Options;
+import org.apache.ibatis.annotations.Options.FlushCachePolicy;
 import org.apache.ibatis.annotations.Select;
 
 import java.util.List;
@@ -13,9 +15,11 @@ final class MyBatisRecipe {
     /** A mapper of a second SqlSessionFactory, whose data source is Nextval. */
     interface Numbers {
         @Select("SELECT nextval('orders')")
+        @Options(flushCache = FlushCachePolicy.TRUE, useCache = false)
         long nextOrder();
 
         @Select("SELECT nextval('orders') FROM generate_series(1, #{count})")
+        @Options(flushCache = FlushCachePolicy.TRUE, useCache = false)
         List<Long> nextOrders(int count);
     }
 

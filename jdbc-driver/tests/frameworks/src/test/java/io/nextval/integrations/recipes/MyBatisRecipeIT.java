@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,6 +59,32 @@ final class MyBatisRecipeIT {
         }
         assertThat(Sql.numbers(POSTGRES.url(), "SELECT id FROM orders ORDER BY id"))
                 .containsExactly(100L, 101L);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ExecutorType.class)
+    void eachCallInOneSessionDrawsNewNumbers(ExecutorType kind) {
+        Configuration nextval = configuration(NEXTVAL);
+        nextval.addMapper(MyBatisRecipe.Numbers.class);
+        try (SqlSession session = open(nextval, kind)) {
+            MyBatisRecipe.Numbers numbers = session.getMapper(MyBatisRecipe.Numbers.class);
+            assertThat(List.of(numbers.nextOrder(), numbers.nextOrder(), numbers.nextOrder()))
+                    .containsExactly(100L, 101L, 102L);
+            assertThat(numbers.nextOrders(2)).containsExactly(103L, 104L);
+            assertThat(numbers.nextOrders(2)).containsExactly(105L, 106L);
+        }
+    }
+
+    @Test
+    void theMapperAlsoDrawsNewNumbersThroughTheWrappingDriver() {
+        Configuration application =
+                configuration(POSTGRES.wrappedUrl("mem:MyBatisRecipeIT", "orders"));
+        application.addMapper(MyBatisRecipe.Numbers.class);
+        try (SqlSession session = open(application, ExecutorType.SIMPLE)) {
+            MyBatisRecipe.Numbers numbers = session.getMapper(MyBatisRecipe.Numbers.class);
+            assertThat(List.of(numbers.nextOrder(), numbers.nextOrder()))
+                    .containsExactly(100L, 101L);
+        }
     }
 
     @Test

@@ -56,6 +56,25 @@ final class SpringDataRecipeIT {
     }
 
     @Test
+    void eachSaveInOneTransactionDrawsANewNumber() throws SQLException {
+        try (var context = new AnnotationConfigApplicationContext(Application.class)) {
+            SpringDataRecipe.Orders orders = context.getBean(SpringDataRecipe.Orders.class);
+            new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                    .executeWithoutResult(
+                            status -> {
+                                SpringDataRecipe.Order first = orders.save(order("tea"));
+                                assertThat(orders.save(order("tea")).id()).isEqualTo(101L);
+                                assertThat(orders.save(first).id()).isEqualTo(100L);
+                                assertThat(orders.saveAll(List.of(order("tea"), order("tea"))))
+                                        .extracting(SpringDataRecipe.Order::id)
+                                        .containsExactly(102L, 103L);
+                            });
+        }
+        assertThat(Sql.numbers(POSTGRES.url(), "SELECT id FROM orders ORDER BY id"))
+                .containsExactly(100L, 101L, 102L, 103L);
+    }
+
+    @Test
     void doesNotGiveTheIdOfARolledBackEntityAgain() {
         try (var context = new AnnotationConfigApplicationContext(Application.class)) {
             SpringDataRecipe.Orders orders = context.getBean(SpringDataRecipe.Orders.class);

@@ -4,6 +4,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
+import java.util.List;
+
 /** Draws numbers in transactions. Any thread. */
 @Service
 class OrderService {
@@ -16,6 +18,11 @@ class OrderService {
     @Transactional
     public long next() {
         return client.sql("SELECT nextval('orders')").query(Long.class).single();
+    }
+
+    @Transactional
+    public List<Long> nextThree() {
+        return List.of(next(), next(), next());
     }
 
     @Transactional

@@ -24,6 +24,13 @@ class Orders {
         return number;
     }
 
+    @Transactional
+    public void placeThree(String customer) {
+        for (int i = 0; i < 3; i++) {
+            place(customer);
+        }
+    }
+
     /** The row goes with the transaction; the number stays drawn. */
     @Transactional
     public void placeTwice(String customer) {

@@ -51,6 +51,9 @@ final class TwoDataSourcesIT {
                     .isThrownBy(() -> orders.placeTwice("Bob"));
             assertThat(orders.place("Cleo")).isEqualTo(3);
             assertThat(numbers(context.getBean(JdbcClient.class))).containsExactly(1L, 3L);
+            orders.placeThree("Dan");
+            assertThat(numbers(context.getBean(JdbcClient.class)))
+                    .containsExactly(1L, 3L, 4L, 5L, 6L);
             HttpResponse<String> health = new Web(context).get("/actuator/health");
             assertThat(health.statusCode()).isEqualTo(200);
             assertThat(health.body())

@@ -64,6 +64,12 @@ final class UseIT {
     }
 
     @Test
+    void eachCallInOneTransactionDrawsANewNumber() {
+        long before = orders.next();
+        assertThat(orders.nextThree()).containsExactly(before + 1, before + 2, before + 3);
+    }
+
+    @Test
     void keepsOneSessionForATransaction() {
         assertThat(orders.remembersWhatItDrew()).isTrue();
     }
