@@ -70,7 +70,7 @@ public final class Node implements AutoCloseable {
     private @Nullable HostPort clientAddress;
     private @Nullable HostPort httpAddress;
     private @Nullable HostPort raftAddress;
-    private @Nullable HostPort postgresAddress;
+    private volatile @Nullable PostgresPort postgresPort;
 
     private Node(NodeConfig config, Consumer<String> announcement) {
         this.config = config;
@@ -138,9 +138,7 @@ public final class Node implements AutoCloseable {
         Gateway gateway = opened(new Gateway(listener.address(), tls));
         HostPort postgres = config.postgres();
         if (postgres != null) {
-            PostgresPort port =
-                    opened(new PostgresPort(postgres, authenticator, gateway, tls, meters));
-            postgresAddress = port.address();
+            postgresPort = opened(new PostgresPort(postgres, authenticator, gateway, tls, meters));
         }
         auditStart(groups, listener);
         ClusterView joined = groups.join(listener.address(), http.address(), closing::get);
@@ -152,7 +150,7 @@ public final class Node implements AutoCloseable {
                         new ClusterStatusCollector(
                                 joined, meters, listener::connections, tls, events));
         gate.open(opened(new Dispatcher(joined, clusterStatus, events)));
-        loginUsers.join(joined);
+        opened(loginUsers).join(joined);
         opened(new Page(http, joined, clusterStatus, events));
         MetricsPage page =
                 opened(
@@ -228,7 +226,8 @@ public final class Node implements AutoCloseable {
 
     /** Where clients of PostgreSQL connect, with the real port; null if they cannot. */
     public @Nullable HostPort postgresAddress() {
-        return postgresAddress;
+        PostgresPort port = postgresPort;
+        return port == null ? null : port.address();
     }
 
     /** Where other nodes connect, with the real port. */
@@ -261,10 +260,15 @@ public final class Node implements AutoCloseable {
             return CompletableFuture.completedFuture("this node is stopping");
         } else if (joined == null) {
             return CompletableFuture.completedFuture("this node has not joined its groups yet");
-        } else if (needsUsers() && loginUsers.known().isEmpty()) {
+        } else if (needsUsers() && !loginUsers.anyExist()) {
             return CompletableFuture.completedFuture("the first user has not been created yet");
         }
-        return check.apply(joined);
+        return check.apply(joined)
+                .thenApply(
+                        problem ->
+                                problem.isEmpty() && needsUsers() && !loginUsers.ready()
+                                        ? "this node has not loaded the current users yet"
+                                        : problem);
     }
 
     private boolean ready() throws InterruptedException {
@@ -326,9 +330,16 @@ public final class Node implements AutoCloseable {
         if (!closing.compareAndSet(false, true)) {
             return;
         }
+        PostgresPort postgres = postgresPort;
+        if (postgres != null) {
+            postgres.beginShutdown();
+        }
         NodeGroups led = joinedGroups;
         if (led != null && failure == null) {
             led.transferLeaderships();
+        }
+        if (postgres != null && failure == null) {
+            postgres.awaitSessions();
         }
         gate.close();
         for (AutoCloseable part = next(); part != null; part = next()) {

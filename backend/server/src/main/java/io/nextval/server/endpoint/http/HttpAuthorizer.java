@@ -211,11 +211,10 @@ final class HttpAuthorizer implements AutoCloseable {
     private HttpReply refusal(LoginConnection from, String user, Throwable problem, int status) {
         Throwable cause = problem instanceof CompletionException ? problem.getCause() : problem;
         if (cause instanceof LoginException login) {
-            if (login.undecided()) {
-                return HttpReply.text(503, login.text());
+            if (!login.undecided() || login.passwordMismatch()) {
+                audit(from, user, login.sqlState() + " " + login.reason());
             }
-            audit(from, user, login.sqlState() + " " + login.reason());
-            return HttpReply.text(status, login.text());
+            return HttpReply.text(login.undecided() ? 503 : status, login.text());
         }
         throw new CompletionException(cause);
     }

@@ -2,6 +2,7 @@ package io.nextval.server.endpoint.listener;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
@@ -17,6 +18,8 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.threads.EventLoops;
 
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -25,6 +28,8 @@ import java.util.function.BiConsumer;
  * slows another. Opened and closed by the node.
  */
 public class ListeningPort implements AutoCloseable {
+    private static final int BACKLOG = 1024;
+
     private final EventLoopGroup loops;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel server;
@@ -60,9 +65,9 @@ public class ListeningPort implements AutoCloseable {
         ServerBootstrap bootstrap =
                 new ServerBootstrap()
                         .group(loops)
-                        .channel(NioServerSocketChannel.class)
+                        .channelFactory((ChannelFactory<Acceptor>) Acceptor::new)
                         .option(ChannelOption.SO_REUSEADDR, true)
-                        .option(ChannelOption.SO_BACKLOG, 1024)
+                        .option(ChannelOption.SO_BACKLOG, BACKLOG)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, kind.unreadReplies())
@@ -111,14 +116,58 @@ public class ListeningPort implements AutoCloseable {
         return connections.size();
     }
 
+    /** Closes the listening socket. The connections stay open. */
+    protected final void stopAccepting() {
+        if (server.isOpen()) {
+            // The JDK defers closing a socket that is registered with a selector.
+            server.deregister().awaitUninterruptibly();
+            server.close().awaitUninterruptibly();
+        }
+    }
+
+    /** Passes a user event to the handlers of every connection. */
+    protected final void fireEvent(Object event) {
+        connections.forEach(channel -> channel.pipeline().fireUserEventTriggered(event));
+    }
+
+    /** Waits until the current connections have closed, or until a {@link System#nanoTime}. */
+    protected final void awaitDisconnection(long deadlineNanos) {
+        connections
+                .newCloseFuture()
+                .awaitUninterruptibly(
+                        Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+    }
+
     @Override
-    public final void close() {
-        server.close().awaitUninterruptibly();
+    public void close() {
+        stopAccepting();
         connections.close().awaitUninterruptibly(2, TimeUnit.SECONDS);
         stopLoops();
     }
 
     private void stopLoops() {
         loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
+    }
+
+    /**
+     * Accepts the backlog just before it closes. The kernel would reset those connections, and
+     * libpq tries its next host after a refused connection, but not after a reset one.
+     */
+    private static final class Acceptor extends NioServerSocketChannel {
+        @Override
+        protected void doClose() throws Exception {
+            List<Object> accepted = new ArrayList<>();
+            try {
+                boolean more = isActive();
+                while (more && accepted.size() < BACKLOG) {
+                    more = doReadMessages(accepted) > 0;
+                }
+            } finally {
+                super.doClose();
+                for (Object connection : accepted) {
+                    pipeline().fireChannelRead(connection);
+                }
+            }
+        }
     }
 }

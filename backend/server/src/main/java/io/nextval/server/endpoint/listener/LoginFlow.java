@@ -140,7 +140,7 @@ public final class LoginFlow {
             protocol.sendSignature(success.data());
             accept(success.sessionUser(), success.password());
         } catch (LoginException e) {
-            if (e.wrongPassword()) {
+            if (e.passwordMismatch()) {
                 failLater(e, login.delayMillis(now), now);
             } else {
                 fail(e);
@@ -180,7 +180,10 @@ public final class LoginFlow {
         state = State.WAITING;
         rejectionScheduled = true;
         rejectionNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(delayMillis);
-        audit(client.user(), e.sqlState() + " " + e.reason());
+        if (!e.undecided()) {
+            services.meters().login(false);
+        }
+        writeAuditLine(client.user(), e.sqlState() + " " + e.reason());
         var unused =
                 eventLoop.schedule(
                         () -> {
@@ -237,10 +240,13 @@ public final class LoginFlow {
     }
 
     private void audit(String user, String outcome) {
+        services.meters().login(outcome.equals(AuditLog.OK));
+        writeAuditLine(user, outcome);
+    }
+
+    private void writeAuditLine(String user, String outcome) {
         LoginConnection from = client.connection();
-        boolean ok = outcome.equals(AuditLog.OK);
-        services.meters().login(ok);
-        if (ok || services.refused().admit(from.network())) {
+        if (outcome.equals(AuditLog.OK) || services.refused().admit(from.network())) {
             String method = services.authenticator().auth().name().toLowerCase(Locale.ROOT);
             AuditLog.login(
                     user,

@@ -81,6 +81,11 @@ final class Conversation {
     private boolean failedTransaction;
     private boolean settingsChanged;
     private boolean ended;
+
+    /** Whether no message has been handled since the last ReadyForQuery. */
+    private boolean idle;
+
+    private @Nullable Runnable whenIdle;
     private volatile @Nullable PendingDraw drawing;
 
     Conversation(
@@ -125,7 +130,7 @@ final class Conversation {
 
     /** Goes on if nothing runs and the client reads its answers. */
     private void proceed() {
-        while (!busy && !ended && channel.isWritable()) {
+        while (!busy && !ended && channel.isWritable() && !(idle && whenIdle != null)) {
             if (output.isLarge()) {
                 output.flush(); // so that the answers to many short messages do not pile up
                 continue;
@@ -145,6 +150,18 @@ final class Conversation {
         if (waiting.isEmpty() && !channel.config().isAutoRead()) {
             channel.config().setAutoRead(true);
         }
+        if (whenIdle != null && idle && !ended) {
+            ended = true;
+            whenIdle.run();
+        }
+    }
+
+    /**
+     * Answers up to the next ReadyForQuery, then calls {@code farewell} and executes nothing more.
+     */
+    void endWhenIdle(Runnable farewell) {
+        whenIdle = farewell;
+        proceed();
     }
 
     private void answer(FrontendMessage message) throws SQLException {
@@ -156,6 +173,7 @@ final class Conversation {
                         || invalid == 'Q'
                         || invalid == 'S';
         offset = 0;
+        idle = false;
         if (message instanceof FrontendMessage.Sync) {
             ready();
         } else if (message instanceof FrontendMessage.Terminate) {
@@ -338,6 +356,7 @@ final class Conversation {
         }
         char status = failedTransaction ? 'E' : session.inBlock() ? 'T' : 'I';
         BackendWriter.readyForQuery(output.buffer(), status);
+        idle = true;
         due = true;
     }
 

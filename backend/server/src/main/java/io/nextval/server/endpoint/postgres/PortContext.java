@@ -10,6 +10,8 @@ import io.nextval.server.monitoring.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /** The state that all connections of the PostgreSQL port share. Thread-safe. */
 record PortContext(
         Authenticator authenticator,
@@ -23,4 +25,5 @@ record PortContext(
         MemoryPool results,
         UnreadReplies unread,
         RefusedLogins refused,
-        RunningConversations running) {}
+        RunningConversations running,
+        AtomicBoolean stopping) {}

@@ -6,6 +6,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
+import io.nextval.client.ClientException;
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.jdbc.connection.NextvalConnection;
 import io.nextval.server.config.ServerLimits;
@@ -32,6 +33,7 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         implements StartupHandshake.Exit {
     private static final Logger LOG = LoggerFactory.getLogger(PostgresConnection.class);
     private static final long LINGER_MILLIS = 500;
+    private static final int AUTHENTICATION_OK = 0;
     private static final int SECRET_BYTES = 4;
     private static final int LONG_SECRET_BYTES = 32;
     private static final int LONG_SECRETS_SINCE = FrontendReader.PROTOCOL_MAJOR << 16 | 2;
@@ -112,10 +114,35 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
                                     } else if (opened != null) {
                                         begin(opened, client);
                                     } else {
-                                        refuse(ProtocolErrors.detail(problem, 0));
+                                        refuseSession(ProtocolErrors.detail(problem, 0));
                                     }
                                 },
                                 on.executor());
+    }
+
+    /**
+     * libpq tries its next host only after 57P03, and only before AuthenticationOk. So that message
+     * waits until the session is open. Other errors, such as a bad setting, follow it as in
+     * PostgreSQL.
+     */
+    private void refuseSession(SqlErrorDetail reason) {
+        String state = reason.sqlState();
+        if (state.startsWith("08")
+                || state.equals(SqlState.CANNOT_CONNECT_NOW)
+                || state.equals(ClientException.NO_ANSWER)) {
+            refuse(
+                    SqlState.CANNOT_CONNECT_NOW,
+                    "this node cannot open a session now: " + reason.message());
+        } else if (!closing) {
+            sendAuthenticationOk();
+            refuse(reason);
+        }
+    }
+
+    private void sendAuthenticationOk() {
+        ByteBuf out = context().alloc().buffer();
+        BackendWriter.authentication(out, AUTHENTICATION_OK, new byte[0]);
+        var unused = context().write(out);
     }
 
     private void begin(NextvalConnection opened, ClientInfo client) {
@@ -137,7 +164,32 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         number = shared.running().add(talk, secret);
         decoder.loggedIn();
         conversation = talk;
+        sendAuthenticationOk();
         talk.begin(number, secret);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext notified, Object event) {
+        Conversation talk = conversation;
+        if (!(event instanceof Shutdown phase)) {
+            notified.fireUserEventTriggered(event);
+        } else if (talk == null) {
+            startupHandshake.shutDown();
+        } else if (phase == Shutdown.END_IDLE_SESSIONS) {
+            talk.endWhenIdle(() -> endSession("No statement was running."));
+        } else if (phase == Shutdown.END_ALL_SESSIONS) {
+            endSession("The outcome of a running statement is unknown.");
+        }
+    }
+
+    private void endSession(String detail) {
+        refuse(
+                new SqlErrorDetail(
+                        SqlState.ADMIN_SHUTDOWN,
+                        "terminating connection because the node is shutting down",
+                        detail,
+                        "Connect to another node.",
+                        0));
     }
 
     @Override

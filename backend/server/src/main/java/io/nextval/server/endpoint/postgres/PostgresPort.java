@@ -15,6 +15,9 @@ import io.nextval.server.monitoring.instruments.RefusedLogins;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.tls.ServerTls;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /**
  * The port of a node for clients of PostgreSQL. Each client has a socket of his own, so there is
  * more to read and to write than at the client port, and it has more event loops.
@@ -27,6 +30,18 @@ public final class PostgresPort extends ListeningPort {
                     "postgres-io",
                     Math.min(4, Runtime.getRuntime().availableProcessors()),
                     new WriteBufferWaterMark(64 << 10, 256 << 10));
+
+    /** Time for a client that has just logged in, such as {@code psql -c}, to finish its work. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Further time for the statements that are running. */
+    private static final long STATEMENTS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Time for the last error to reach the clients. */
+    private static final long FAREWELL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final AtomicBoolean stopping;
+    private volatile long shutdownNanos;
 
     /**
      * Binds the port and starts to serve.
@@ -53,7 +68,8 @@ public final class PostgresPort extends ListeningPort {
                         new MemoryPool(HeapPlan.OF_JVM.statementBytes()),
                         new UnreadReplies(),
                         new RefusedLogins(),
-                        new RunningConversations()));
+                        new RunningConversations(),
+                        new AtomicBoolean()));
     }
 
     private PostgresPort(HostPort listen, PortContext shared) {
@@ -67,5 +83,33 @@ public final class PostgresPort extends ListeningPort {
                             .addLast(decoder)
                             .addLast(new PostgresConnection(shared, decoder, place));
                 });
+        this.stopping = shared.stopping();
+    }
+
+    /** Sends new clients to their next host. Existing sessions continue. */
+    public void beginShutdown() {
+        if (stopping.compareAndSet(false, true)) {
+            shutdownNanos = System.nanoTime();
+            stopAccepting();
+            fireEvent(Shutdown.REFUSE_LOGINS);
+        }
+    }
+
+    /**
+     * Ends each session between two statements, so that its client loses no number. Returns at most
+     * three seconds after {@link #beginShutdown}.
+     */
+    public void awaitSessions() {
+        awaitDisconnection(shutdownNanos + GRACE_NANOS);
+        fireEvent(Shutdown.END_IDLE_SESSIONS);
+        awaitDisconnection(shutdownNanos + GRACE_NANOS + STATEMENTS_NANOS);
+    }
+
+    @Override
+    public void close() {
+        beginShutdown();
+        fireEvent(Shutdown.END_ALL_SESSIONS);
+        awaitDisconnection(System.nanoTime() + FAREWELL_NANOS);
+        super.close();
     }
 }

@@ -31,7 +31,7 @@ final class StartupHandshake {
 
     private static final int NEWEST = FrontendReader.PROTOCOL_MAJOR << 16 | 2;
     private static final Set<String> DUMP_TOOLS = Set.of("pg_dump", "pg_dumpall");
-    private static final int OK = 0;
+
     private static final int SASL = 10;
     private static final int SASL_CONTINUE = 11;
     private static final int SASL_FINAL = 12;
@@ -47,7 +47,7 @@ final class StartupHandshake {
 
     /** The connection's side of a handshake. */
     interface Exit {
-        /** Admits the client. */
+        /** Opens the session of an authenticated client, and sends AuthenticationOk. */
         void enter(GatewayUser gatewayUser, LoginConnection from, int version, Startup startup);
 
         /** Rejects the client. */
@@ -138,7 +138,9 @@ final class StartupHandshake {
             BackendWriter.negotiateProtocolVersion(out, version, unknown);
             send(context, out);
         }
-        if (shared.tls().required() && !from.tls()) {
+        if (shared.stopping().get()) {
+            refuseForShutdown();
+        } else if (shared.tls().required() && !from.tls()) {
             refuse(
                     SqlState.INVALID_AUTHORIZATION,
                     "this server requires TLS; connect with sslmode=require or stricter");
@@ -190,6 +192,20 @@ final class StartupHandshake {
         flow.receiveMechanism(mechanism, first);
     }
 
+    /**
+     * Refuses a login that is in progress. Before the StartupMessage, {@link #start} does that
+     * later, because libpq does not read an error in reply to its SSLRequest.
+     */
+    void shutDown() {
+        if (login != null) {
+            refuseForShutdown();
+        }
+    }
+
+    private void refuseForShutdown() {
+        refuse(SqlState.CANNOT_CONNECT_NOW, "the node is shutting down; connect to another node");
+    }
+
     private void refuse(String sqlState, String reason) {
         abandon();
         exit.refuse(sqlState, reason);
@@ -239,7 +255,6 @@ final class StartupHandshake {
 
         @Override
         public void accept(SessionUser user, Password password) {
-            authentication(OK, "");
             exit.enter(new GatewayUser(user, password), from, version, startup);
         }
 

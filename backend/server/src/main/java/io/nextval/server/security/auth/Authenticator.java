@@ -62,7 +62,7 @@ public final class Authenticator {
             return CompletableFuture.completedFuture(SessionUser.nobody(user));
         }
         if (!users.ready()) {
-            return CompletableFuture.failedFuture(starting());
+            return CompletableFuture.failedFuture(LoginException.catchingUp());
         }
         LoginUser known = find(users.known(), user);
         if (known != null) {
@@ -70,7 +70,8 @@ public final class Authenticator {
         }
         return users.now()
                 .thenApply(now -> admitted(sessionUser(find(now, user), user)))
-                .exceptionallyCompose(unanswered -> CompletableFuture.failedFuture(unsure(user)));
+                .exceptionallyCompose(
+                        unanswered -> CompletableFuture.failedFuture(LoginException.unsure(user)));
     }
 
     private SessionUser admitted(SessionUser user) {
@@ -82,11 +83,6 @@ public final class Authenticator {
         return loginUser == null
                 ? SessionUser.nobody(user)
                 : new SessionUser(loginUser.id(), loginUser.name());
-    }
-
-    private static LoginException unsure(String user) {
-        return LoginException.starting(
-                "the cluster cannot currently look up user \"" + user + "\"; try again soon");
     }
 
     private CompletableFuture<SessionUser> certified(LoginConnection connection, String user) {
@@ -111,27 +107,26 @@ public final class Authenticator {
                                     + "\""));
         }
         if (!users.ready()) {
-            return CompletableFuture.failedFuture(starting());
+            return CompletableFuture.failedFuture(LoginException.catchingUp());
         }
-        return users.nowOrKnown()
-                .thenCompose(
-                        now -> {
-                            LoginUser loginUser = find(now, name);
-                            return loginUser == null
-                                    ? refused(
-                                            LoginException.refused(
-                                                    "role \"" + name + "\" does not exist"))
-                                    : CompletableFuture.completedFuture(
-                                            admitted(sessionUser(loginUser, name)));
-                        });
+        return users.nowOrKnown().thenCompose(lookup -> certified(lookup, name));
+    }
+
+    private CompletableFuture<SessionUser> certified(LoginUsers.Lookup lookup, String name) {
+        LoginUser loginUser = find(lookup.users(), name);
+        if (loginUser != null) {
+            return CompletableFuture.completedFuture(admitted(sessionUser(loginUser, name)));
+        } else if (lookup.users().isEmpty()) {
+            return refused(LoginException.noUsers());
+        }
+        return refused(
+                lookup.current()
+                        ? LoginException.refused("role \"" + name + "\" does not exist")
+                        : LoginException.unsure(name));
     }
 
     private static CompletableFuture<SessionUser> refused(LoginException why) {
         return CompletableFuture.failedFuture(why);
-    }
-
-    private static LoginException starting() {
-        return LoginException.starting("the node is starting and has not loaded the users yet");
     }
 
     /**
@@ -146,7 +141,7 @@ public final class Authenticator {
                     "this server wants a user and a password");
         }
         if (!users.ready()) {
-            throw starting();
+            throw LoginException.catchingUp();
         }
         return new Login(this, connection, user);
     }

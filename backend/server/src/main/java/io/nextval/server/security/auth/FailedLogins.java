@@ -15,6 +15,12 @@ import java.util.concurrent.TimeUnit;
  * of its host, and anybody could lock anybody out.
  */
 public final class FailedLogins {
+    /**
+     * The delay after a mismatch with a local copy of the users. The password may be right, so the
+     * login is not counted; the longest delay keeps guessing as slow as if it were.
+     */
+    static final long UNCONFIRMED_DELAY_MILLIS = ServerLimits.LOGIN_DELAY_MILLIS.value();
+
     private static final long FIRST_DELAY_MILLIS = 100;
     private static final int DOUBLINGS_MAX = 10;
 

@@ -19,6 +19,9 @@ public final class Login {
     private @Nullable ScramServer exchange;
     private @Nullable LoginUser loginUser;
 
+    /** Whether the challenge was made from this node's local copy of the users. */
+    private boolean unconfirmed;
+
     Login(Authenticator authenticator, LoginConnection connection, String user) {
         this.authenticator = authenticator;
         this.connection = connection;
@@ -44,7 +47,9 @@ public final class Login {
 
     /** Milliseconds that a client that has just failed waits for being told so. */
     public long delayMillis(long nowNanos) {
-        return authenticator.failedLogins().delayMillis(connection.network(), user, nowNanos);
+        return unconfirmed
+                ? FailedLogins.UNCONFIRMED_DELAY_MILLIS
+                : authenticator.failedLogins().delayMillis(connection.network(), user, nowNanos);
     }
 
     /**
@@ -62,15 +67,15 @@ public final class Login {
         } catch (LoginException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return authenticator.users().nowOrKnown().thenCompose(users -> challenge(started, users));
+        return authenticator.users().nowOrKnown().thenCompose(lookup -> challenge(started, lookup));
     }
 
-    private CompletableFuture<String> challenge(ScramServer started, List<LoginUser> users) {
+    private CompletableFuture<String> challenge(ScramServer started, LoginUsers.Lookup lookup) {
+        List<LoginUser> users = lookup.users();
         if (users.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    LoginException.starting(
-                            "the cluster has no users yet: it has not finished bootstrapping"));
+            return CompletableFuture.failedFuture(LoginException.noUsers());
         }
+        unconfirmed = !lookup.current();
         LoginUser found = Authenticator.find(users, user);
         // The mock is made for everybody, so that the time tells nothing.
         Verifier mock = authenticator.mock(users, user);
@@ -95,6 +100,9 @@ public final class Login {
         String last = running.prove(data);
         LoginUser known = loginUser;
         if (last == null || known == null) {
+            if (unconfirmed) {
+                throw LoginException.unconfirmed(user);
+            }
             authenticator.failedLogins().failed(connection.network(), user, nowNanos);
             throw LoginException.wrong(
                     user, known == null ? "no such user, or no password" : "wrong password");

@@ -10,9 +10,16 @@ public final class LoginException extends Exception {
 
     private final String sqlState;
     private final String reason;
+    private final boolean passwordMismatch;
 
     private LoginException(String sqlState, String message, String reason) {
+        this(sqlState, message, reason, false);
+    }
+
+    private LoginException(
+            String sqlState, String message, String reason, boolean passwordMismatch) {
         super(message, null, false, false);
+        this.passwordMismatch = passwordMismatch;
         this.sqlState = sqlState;
         this.reason = reason;
     }
@@ -24,7 +31,38 @@ public final class LoginException extends Exception {
         return new LoginException(
                 SqlState.INVALID_PASSWORD,
                 "password authentication failed for user \"" + user + "\"",
-                reason);
+                reason,
+                true);
+    }
+
+    /** The password does not match this node's local copy of the users, which may be stale. */
+    static LoginException unconfirmed(String user) {
+        return new LoginException(
+                SqlState.CANNOT_CONNECT_NOW,
+                cannotLookUp(user),
+                "the password does not match the local copy of the users",
+                true);
+    }
+
+    /** The user is not in this node's local copy of the users, which may be stale. */
+    static LoginException unsure(String user) {
+        return starting(cannotLookUp(user));
+    }
+
+    private static String cannotLookUp(String user) {
+        return "the cluster cannot currently look up user \""
+                + user
+                + "\": this node reaches no quorum of the catalog; connect to another node, or try again soon";
+    }
+
+    static LoginException noUsers() {
+        return starting("the cluster has no users yet: it has not finished bootstrapping");
+    }
+
+    static LoginException catchingUp() {
+        return starting(
+                "the node is starting or catching up, and has not loaded the current users yet;"
+                        + " connect to another node, or try again soon");
     }
 
     /** What the client sent is no login. */
@@ -52,12 +90,12 @@ public final class LoginException extends Exception {
         return sqlState;
     }
 
-    /** True if the password was wrong, or there is no such user, or none with a password. */
-    public boolean wrongPassword() {
-        return sqlState.equals(SqlState.INVALID_PASSWORD);
+    /** True if a password was tested and did not match. The answer must then be delayed. */
+    public boolean passwordMismatch() {
+        return passwordMismatch;
     }
 
-    /** True if nobody looked at who it is, and the client may come again soon. */
+    /** True if this node cannot decide the login, so the client may retry here or elsewhere. */
     public boolean undecided() {
         return sqlState.equals(SqlState.CANNOT_CONNECT_NOW);
     }

@@ -6,7 +6,10 @@ import java.util.concurrent.CompletableFuture;
 /** The cluster's users, as the {@link Authenticator} reads them. Thread-safe and non-blocking. */
 public interface LoginUsers {
 
-    /** Returns this node's local copy, which may be stale. */
+    /**
+     * Returns this node's local copy, which may lack recent changes. The list is empty while the
+     * node is catching up, because a partly replayed catalog can contain any earlier state.
+     */
     List<LoginUser> known();
 
     /**
@@ -15,9 +18,27 @@ public interface LoginUsers {
      */
     CompletableFuture<List<LoginUser>> now();
 
-    /** Returns {@link #now}, or {@link #known} while the catalog is unavailable. Never fails. */
-    default CompletableFuture<List<LoginUser>> nowOrKnown() {
-        return now().exceptionally(unanswered -> known());
+    /**
+     * The users against which a login is checked.
+     *
+     * @param current false for the local copy, which can admit a client but cannot prove that its
+     *     credentials are wrong
+     */
+    record Lookup(List<LoginUser> users, boolean current) {}
+
+    /**
+     * Returns {@link #now}, or {@link #known} while the catalog is unavailable. Fails with a {@link
+     * LoginException} of SQLSTATE 57P03 if neither has users to offer.
+     */
+    default CompletableFuture<Lookup> nowOrKnown() {
+        return now().thenApply(users -> new Lookup(users, true))
+                .exceptionallyCompose(
+                        unanswered -> {
+                            List<LoginUser> known = known();
+                            return known.isEmpty()
+                                    ? CompletableFuture.failedFuture(LoginException.catchingUp())
+                                    : CompletableFuture.completedFuture(new Lookup(known, false));
+                        });
     }
 
     /**
@@ -25,6 +46,6 @@ public interface LoginUsers {
      */
     default void loginSucceeded() {}
 
-    /** Returns false until this node has joined its cluster and has users to read. */
+    /** Returns false while this node can supply neither the current users nor a local copy. */
     boolean ready();
 }

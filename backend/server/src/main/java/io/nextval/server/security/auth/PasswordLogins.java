@@ -5,6 +5,7 @@ import com.ongres.scram.common.ScramMechanism;
 import com.ongres.scram.common.StringPreparation;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.nextval.server.config.Auth;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.threads.Background;
 
@@ -103,9 +104,7 @@ public final class PasswordLogins implements AutoCloseable {
             LoginConnection connection, String user, String password) {
         String network = connection.network();
         if (!authenticator.users().ready()) {
-            return CompletableFuture.failedFuture(
-                    LoginException.starting(
-                            "the node is starting and has not loaded the users yet"));
+            return CompletableFuture.failedFuture(LoginException.catchingUp());
         } else if (!enter(network)) {
             return CompletableFuture.failedFuture(busy());
         }
@@ -113,7 +112,7 @@ public final class PasswordLogins implements AutoCloseable {
                 authenticator
                         .users()
                         .nowOrKnown()
-                        .thenCompose(users -> compared(users, network, user, password));
+                        .thenCompose(lookup -> compared(lookup, network, user, password));
         return told.whenComplete((done, problem) -> leave(network));
     }
 
@@ -134,10 +133,13 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private CompletableFuture<SessionUser> compared(
-            List<LoginUser> users, String network, String user, String password) {
+            LoginUsers.Lookup lookup, String network, String user, String password) {
+        if (lookup.users().isEmpty() && authenticator.auth() != Auth.TRUST) {
+            return CompletableFuture.failedFuture(LoginException.noUsers());
+        }
         CompletableFuture<SessionUser> result = new CompletableFuture<>();
         try {
-            thread.execute(() -> compare(users, network, user, password, result));
+            thread.execute(() -> compare(lookup, network, user, password, result));
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(busy());
         }
@@ -145,14 +147,19 @@ public final class PasswordLogins implements AutoCloseable {
     }
 
     private void compare(
-            List<LoginUser> users,
+            LoginUsers.Lookup lookup,
             String network,
             String user,
             String password,
             CompletableFuture<SessionUser> result) {
         try {
-            SessionUser found = compare(users, user, password);
-            if (found == null) {
+            SessionUser found = compare(lookup.users(), user, password);
+            if (found == null && !lookup.current()) {
+                failLater(
+                        result,
+                        LoginException.unconfirmed(user),
+                        FailedLogins.UNCONFIRMED_DELAY_MILLIS);
+            } else if (found == null) {
                 refuseLater(result, network, user);
             } else {
                 authenticator.failedLogins().succeeded(network, user);
@@ -168,9 +175,13 @@ public final class PasswordLogins implements AutoCloseable {
         long now = System.nanoTime();
         authenticator.failedLogins().failed(network, user, now);
         long delay = authenticator.failedLogins().delayMillis(network, user, now);
-        LoginException wrong = LoginException.wrong(user, "wrong password, or no such user");
-        Background.after(delay, TimeUnit.MILLISECONDS)
-                .execute(() -> result.completeExceptionally(wrong));
+        failLater(result, LoginException.wrong(user, "wrong password, or no such user"), delay);
+    }
+
+    private static void failLater(
+            CompletableFuture<SessionUser> result, LoginException failure, long delayMillis) {
+        Background.after(delayMillis, TimeUnit.MILLISECONDS)
+                .execute(() -> result.completeExceptionally(failure));
     }
 
     /** Takes as long for a user that does not exist. */

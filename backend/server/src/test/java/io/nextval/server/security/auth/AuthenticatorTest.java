@@ -96,6 +96,19 @@ final class AuthenticatorTest {
         }
     }
 
+    /** The catalog does not answer, and this node has the given copy. */
+    private record CutOff(List<LoginUser> known) implements LoginUsers {
+        @Override
+        public CompletableFuture<List<LoginUser>> now() {
+            return CompletableFuture.failedFuture(new TimeoutException());
+        }
+
+        @Override
+        public boolean ready() {
+            return true;
+        }
+    }
+
     private static Authenticator authenticator(Auth auth, LoginUsers users) {
         Path any = Path.of("any");
         TlsConfig tls = new TlsConfig(TlsConfig.Mode.OPTIONAL, any, any, any);
@@ -224,6 +237,38 @@ final class AuthenticatorTest {
         assertThatThrownBy(() -> early.choose("SCRAM-SHA-256", ScramTalk.plain().first()).join())
                 .hasRootCauseInstanceOf(LoginException.class)
                 .hasMessageContaining("no users yet");
+    }
+
+    @Test
+    void neitherRejectsNorCountsAPasswordThatOnlyTheLocalCopyContradicts() throws LoginException {
+        Authenticator scram = authenticator(Auth.SCRAM, new CutOff(List.of(ANNA)));
+        for (String user : List.of("anna", "late")) {
+            Login login = scram.login(HERE, user);
+            ScramTalk talk = ScramTalk.plain();
+            String proof = talk.proof(login.choose("SCRAM-SHA-256", talk.first()).join(), "other");
+            assertThatThrownBy(() -> login.prove(proof, 0))
+                    .isInstanceOfSatisfying(
+                            LoginException.class, e -> assertThat(e.sqlState()).isEqualTo("57P03"));
+            assertThat(login.delayMillis(0)).as("guessing stays slow").isEqualTo(1_500);
+        }
+        assertThat(scram.failedLogins().size()).isZero();
+        assertThat(login(scram, "anna", "secret")).isEqualTo(new SessionUser(7, "anna"));
+    }
+
+    @Test
+    void rejectsNoCertificateOnTheWordOfTheLocalCopy() {
+        Authenticator cert = authenticator(Auth.CERT, new CutOff(List.of(BERT)));
+        assertThat(cert.identify(connection("bert"), "").join().userId()).isEqualTo(3);
+        for (Authenticator unsure :
+                List.of(
+                        cert,
+                        authenticator(Auth.CERT, new CutOff(List.of())),
+                        authenticator(Auth.CERT, new Unknown(true)))) {
+            assertThatThrownBy(() -> unsure.identify(connection("anna"), "").join())
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            LoginException.class, e -> assertThat(e.sqlState()).isEqualTo("57P03"));
+        }
     }
 
     @Test
