@@ -121,6 +121,29 @@ final class ExpressionsIT {
     }
 
     @Test
+    void parameterOfAKeyCannotReadTheClock() throws SQLException {
+        run("CREATE SEQUENCE clocked PER YEAR");
+        String sql = "SELECT number_for('clocked', 'k' || ?::date, on_date => ?::date + 0)";
+        assertThatThrownBy(() -> row(sql, "today", "2026-01-01"))
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("0AX00"))
+                .hasMessageContaining("the current time in the key");
+        assertThat(row(sql, "epoch", "today")).isEqualTo("1");
+        assertThat(row(sql, "1970-01-01", "today")).isEqualTo("1");
+        run("CREATE SEQUENCE worded");
+        String named = "SELECT number_for('worded' || left(?::date::text, 0), ?)";
+        assertThatThrownBy(() -> row(named, "today", "today"))
+                .hasMessageContaining("the current time in this sequence name");
+        assertThat(row(named, "2026-01-01", "today")).isEqualTo("1");
+        assertThat(
+                        row(
+                                "SELECT number_for('worded', 'to' || ?) || left('now'::date::text, 0)",
+                                "day"))
+                .isEqualTo("1");
+        assertThat(row("SELECT nextval('worded' || left('today'::date::text, 0))")).isEqualTo("2");
+    }
+
+    @Test
     void nameFollowsTheSessionsDate() throws SQLException {
         run("CREATE SEQUENCE zone_00; CREATE SEQUENCE zone_09 START 900");
         String sql = "SELECT nextval('zone_' || right(to_char(now(), 'TZH'), 2))";
@@ -221,6 +244,14 @@ final class ExpressionsIT {
         0AX00 # SELECT coalesce(1, nextval('untouched'))
         0AX00 # SELECT number_for('untouched', 'k') + nextval('untouched')
         0AX00 # SELECT number_for('untouched', 'k' || now())
+        0AX00 # SELECT number_for('untouched', 'k' || 'now'::timestamptz)
+        0AX00 # SELECT number_for('untouched', (date 'Tomorrow 12:00')::text)
+        0AX00 # SELECT number_for('untouched', 'k' || ('yester' || 'day')::date)
+        0AX00 # SELECT number_for('untouched', 'k' || (date '2026-01-01' - 'today'))
+        0AX00 # SELECT number_for('untouched', 'k' || greatest(date '2026-01-01', 'today'))
+        0AX00 # SELECT number_for('untouched', to_char(date_trunc('day', 'now'), 'DD'))
+        0AX00 # SELECT number_for('untouched' || left('today'::date::text, 0), 'k')
+        0AX00 # SELECT advance('untouched' || left('today'::date::text, 0), 5)
         0AX00 # SELECT number_for('untouched' || left(current_date::text, 0), 'k')
         0AX00 # SELECT nextval('untouched' || g) FROM generate_series(1, 2) g
         0AX00 # SELECT nextval('untouched'), max(g) FROM generate_series(1, 2) g
@@ -398,6 +429,9 @@ final class ExpressionsIT {
         22008 # nextval('counted', series => 't', on_date => make_date(2026, 2, 30))
         42883 # nextval('counted', series => 't', on_date => now())
         0AX00 # number_for('counted', 'k', series => to_char(now(), 'YY'), on_date => '2026-01-01')
+        0AX00 # number_for('counted', 'k', series => 'today'::date::text, on_date => '2026-01-01')
+        0AX00 # nextcode('counted', series => 't', on_date => '2026-01-01', key => 'k' || 'now'::timestamp)
+        0AX00 # nextcode('counted' || left('now'::date::text, 0), series => 't', on_date => '2026-01-01')
         0AX00 # nextval('counted', series => 't', on_date => '2026-01-01') + nextval('untouched')
         0AX00 # coalesce(1, nextval('counted', series => 't', on_date => '2026-01-01'))
         """)

@@ -40,7 +40,7 @@ final class TimestampReader {
             return TimeCasts.converted(clock.now(), typeName, clock);
         } else if (lower.equals("epoch")) {
             return TimeCasts.converted(
-                    Instant.EPOCH, typeName, new SessionClock(ZoneOffset.UTC, clock.now()));
+                    Instant.EPOCH, typeName, new SessionClock(ZoneOffset.UTC, clock.start()));
         } else if (lower.matches("[+-]?infinity")) {
             throw ValueException.notSupported("the " + typeName + " " + TimeErrors.quoted(text));
         }

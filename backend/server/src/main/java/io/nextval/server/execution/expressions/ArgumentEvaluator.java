@@ -29,6 +29,7 @@ public final class ArgumentEvaluator {
     private final Execute request;
     private final ClientInfo client;
     private final int parameterCount;
+    private final @Nullable RepeatedArgument repeated;
     private @Nullable Calculator calculator;
     private @Nullable Instant now;
 
@@ -36,9 +37,23 @@ public final class ArgumentEvaluator {
      * @param parameterCount how many parameters the statement has
      */
     public ArgumentEvaluator(Execute request, ClientInfo client, int parameterCount) {
+        this(request, client, parameterCount, null);
+    }
+
+    private ArgumentEvaluator(
+            Execute request,
+            ClientInfo client,
+            int parameterCount,
+            @Nullable RepeatedArgument repeated) {
+        this.repeated = repeated;
         this.request = request;
         this.client = client;
         this.parameterCount = parameterCount;
+    }
+
+    /** Returns an evaluator for the same request that fails with 0AX00 when it reads the clock. */
+    public ArgumentEvaluator of(RepeatedArgument argument) {
+        return new ArgumentEvaluator(request, client, parameterCount, argument);
     }
 
     /**
@@ -113,7 +128,9 @@ public final class ArgumentEvaluator {
     }
 
     private Instant now() {
-        if (now == null) {
+        if (repeated != null) {
+            throw repeated.refusal();
+        } else if (now == null) {
             now = Instant.now().truncatedTo(ChronoUnit.MICROS);
         }
         return now;
@@ -122,7 +139,8 @@ public final class ArgumentEvaluator {
     Calculator calculator() throws SqlException {
         if (calculator == null) {
             calculator =
-                    new Calculator(new SessionClock(SessionInfo.zone(request.timeZone()), now()));
+                    new Calculator(
+                            new SessionClock(SessionInfo.zone(request.timeZone()), this::now));
         }
         return calculator;
     }

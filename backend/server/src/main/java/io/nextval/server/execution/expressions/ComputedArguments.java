@@ -54,8 +54,7 @@ public final class ComputedArguments {
                 continue;
             } else if (NamedArgument.find(named, NamedArgument.Name.KEY) != null) {
                 // A key belongs to its series.
-                IdempotencyKeys.checkClock(
-                        argument.value(), "the key or the series of a call with a key");
+                RepeatedArgument.KEY_OR_SERIES.check(argument.value());
             }
             IdempotencyKeys.type(argument.value(), parameterTypes);
         }
@@ -120,10 +119,13 @@ public final class ComputedArguments {
     private static List<NamedArgument> named(List<NamedArgument> named, ArgumentEvaluator values)
             throws SqlException {
         List<NamedArgument> bound = new ArrayList<>();
+        boolean keyed = NamedArgument.find(named, NamedArgument.Name.KEY) != null;
         for (NamedArgument argument : named) {
             Expression value = argument.value();
             if (argument.name() != NamedArgument.Name.ON_DATE) {
-                value = IdempotencyKeys.evaluated(value, values);
+                value =
+                        IdempotencyKeys.evaluated(
+                                value, keyed ? values.of(RepeatedArgument.KEY_OR_SERIES) : values);
             } else if (isComputed(value)) {
                 Object date = values.argument(value, TypeNames.DATE, argument.name().word());
                 value = new Expression.Literal(date == null ? null : date.toString(), "text");

@@ -46,7 +46,9 @@ public final class ExpressionTyper {
                 });
     }
 
-    /** Returns whether an expression reads the clock. */
+    /**
+     * Returns whether an expression calls {@code now()} or a synonym; see {@link RepeatedArgument}.
+     */
     public static boolean readsClock(Expression expression) {
         return expression.nodes().stream()
                 .anyMatch(

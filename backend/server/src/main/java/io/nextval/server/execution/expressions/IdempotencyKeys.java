@@ -1,10 +1,8 @@
 package io.nextval.server.execution.expressions;
 
 import io.nextval.jdbc.functions.value.TypeNames;
-import io.nextval.sql.Errors;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.wire.program.ColumnSource;
 
@@ -24,19 +22,6 @@ public final class IdempotencyKeys {
 
     private IdempotencyKeys() {}
 
-    /** Refuses an argument that could differ between the attempts of a call with a key. */
-    public static void checkClock(Expression argument, String what) throws SqlException {
-        if (ExpressionTyper.readsClock(argument)) {
-            throw Errors.error(
-                    SqlState.FEATURE_NOT_SUPPORTED,
-                    "the current time in "
-                            + what
-                            + " is not supported, because a retry could draw another number",
-                    "pass the date as a parameter",
-                    0);
-        }
-    }
-
     /** Checks the key's types, and sets those of its parameters. */
     public static void type(Expression key, String[] parameterTypes) throws SqlException {
         if (isComputed(key)) {
@@ -54,7 +39,7 @@ public final class IdempotencyKeys {
     public static String text(
             Expression key, List<@Nullable Object> parameters, ArgumentEvaluator arguments)
             throws SqlException {
-        return KeyText.of(evaluated(key, arguments), parameters, 0);
+        return KeyText.of(evaluated(key, arguments.of(RepeatedArgument.KEY)), parameters, 0);
     }
 
     /** Returns the key with a literal in the place of its computed part. */

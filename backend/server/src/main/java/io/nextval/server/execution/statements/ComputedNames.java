@@ -7,11 +7,11 @@ import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.execution.expressions.ArgumentEvaluator;
 import io.nextval.server.execution.expressions.ExpressionTyper;
+import io.nextval.server.execution.expressions.RepeatedArgument;
 import io.nextval.server.execution.expressions.Typed;
 import io.nextval.sql.Errors;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.CounterCall;
 import io.nextval.sql.statement.Explain;
@@ -23,6 +23,7 @@ import io.nextval.sql.statement.Statement;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Program;
 import io.nextval.wire.program.ColumnSource;
+import io.nextval.wire.program.ProgramColumn;
 import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.program.RowSource;
 
@@ -65,9 +66,11 @@ final class ComputedNames {
         }
         Map<SequenceReference, SequenceReference> plain = new HashMap<>();
         for (SequenceReference.Computed computed : in(statement)) {
+            ArgumentEvaluator names =
+                    new ArgumentEvaluator(request, client, parameterCount(statement));
             plain.put(
                     computed,
-                    new ArgumentEvaluator(request, client, parameterCount(statement))
+                    (isRunByDriver(statement) ? names : names.of(RepeatedArgument.NAME))
                             .name(computed));
         }
         return plain.isEmpty()
@@ -91,9 +94,13 @@ final class ComputedNames {
         List<ColumnSource> expressions = new ArrayList<>();
         List<Integer> wanted = new ArrayList<>();
         Map<SequenceReference, SequenceReference> plain = new HashMap<>();
+        boolean dated = false;
         for (SequenceReference.Computed computed : all) {
-            checkClock(statement, computed);
+            if (!isRunByDriver(statement)) {
+                RepeatedArgument.NAME.check(computed.name());
+            }
             ColumnSource expression = typer.cast(computed.name(), "text");
+            dated |= usesDates(expression);
             String name = constant(expression);
             if (name == null) {
                 expressions.add(expression);
@@ -115,7 +122,7 @@ final class ComputedNames {
                     program.slot(),
                     List.of(types),
                     List.of(),
-                    program.columns(),
+                    dated ? withoutKeyFrame(program.columns()) : program.columns(),
                     program.sequences(),
                     program.rows(),
                     program.actions(),
@@ -135,17 +142,35 @@ final class ComputedNames {
                 List.of());
     }
 
-    /** The server evaluates such a name again for each attempt of a statement that it executes. */
-    private static void checkClock(Statement statement, SequenceReference.Computed computed)
-            throws SqlException {
-        boolean byDriver = statement instanceof Select && NumberForStatement.in(statement) == null;
-        if (!byDriver && ExpressionTyper.readsClock(computed.name())) {
-            throw Errors.error(
-                    SqlState.FEATURE_NOT_SUPPORTED,
-                    "the current time in this sequence name is not supported, because a retry could reach another sequence",
-                    "pass the date as a parameter",
-                    0);
-        }
+    /** The driver evaluates a name once for each execution; the server, once for each attempt. */
+    private static boolean isRunByDriver(Statement statement) {
+        return statement instanceof Select && NumberForStatement.in(statement) == null;
+    }
+
+    private static boolean usesDates(ColumnSource expression) throws SqlException {
+        return Typed.nodes(expression).stream()
+                .anyMatch(
+                        node ->
+                                node instanceof ColumnSource.Call call
+                                        && TypeNames.isTime(call.typeName()));
+    }
+
+    /**
+     * Makes the driver send {@code number_for} as a statement. A key frame carries only the name
+     * that the driver has computed, so the server could not see whether it came from {@code
+     * 'today'}.
+     */
+    private static List<ProgramColumn> withoutKeyFrame(List<ProgramColumn> columns) {
+        return columns.stream()
+                .map(
+                        column ->
+                                column.source() instanceof ColumnSource.NumberOfKey
+                                        ? new ProgramColumn(
+                                                column.label(),
+                                                column.typeName(),
+                                                new ColumnSource.Opaque())
+                                        : column)
+                .toList();
     }
 
     /** Returns the name if it is the same in every session and at any time; otherwise null. */

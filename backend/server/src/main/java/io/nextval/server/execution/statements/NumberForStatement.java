@@ -11,6 +11,7 @@ import io.nextval.server.execution.context.Schemas;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.expressions.ArgumentEvaluator;
 import io.nextval.server.execution.expressions.IdempotencyKeys;
+import io.nextval.server.execution.expressions.RepeatedArgument;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.StateLimits;
@@ -92,7 +93,7 @@ final class NumberForStatement {
             throws SqlException {
         String[] types = new String[select.parameterCount()];
         Arrays.fill(types, "text");
-        IdempotencyKeys.checkClock(number.key(), "an idempotency key");
+        RepeatedArgument.KEY.check(number.key());
         IdempotencyKeys.type(number.key(), types);
         SelectItem item = select.items().get(0);
         String type = KeyColumn.type(item.expression(), types);
@@ -167,7 +168,7 @@ final class NumberForStatement {
                     new ArgumentEvaluator(request, client, select.parameterCount());
             QualifiedName name =
                     number.sequence() instanceof SequenceReference.Computed computed
-                            ? arguments.name(computed).name()
+                            ? arguments.of(RepeatedArgument.NAME).name(computed).name()
                             : SelectPlanner.name(
                                     number.sequence(), texts(number, request.parameters()));
             String schema = Schemas.nameOf(name, request.schema());
