@@ -197,4 +197,13 @@ class TransactionWordsTest {
         SqlProbe.assertFails("02000", () -> sql.statement.executeQuery("begin"));
         SqlProbe.assertFails("0100E", () -> sql.statement.executeUpdate("show search_path"));
     }
+
+    /** A node with a newer Java runtime accepts the name. */
+    @Test
+    void refusesATimeZoneThatOnlyTheServerKnows() throws SQLException {
+        sql.statement.execute("set timezone = 'Asia/Kolkata'");
+        sql.assertFails("22023", "set timezone = 'America/Future_City'")
+                .hasMessageContainingAll("America/Future_City", "update Java");
+        assertThat(sql.cells("show timezone")).containsExactly("Asia/Kolkata");
+    }
 }

@@ -45,6 +45,21 @@ public final class Parser {
     }
 
     /**
+     * Parses a statement that a node has written, as in a dump or SHOW CREATE SEQUENCE. Unlike
+     * {@link #parse}, it accepts a time zone that this Java runtime lacks: the node's may be newer.
+     */
+    public static Statement parseStored(String sql) throws SqlException {
+        try {
+            return parse(sql);
+        } catch (SqlException e) {
+            if (!e.sqlState().equals(SqlState.INVALID_PARAMETER_VALUE)) {
+                throw e;
+            }
+            return new StatementReader(SourceText.of(sql), false).readStored();
+        }
+    }
+
+    /**
      * Reads one statement; one trailing semicolon or more is allowed.
      *
      * @throws SqlException what is wrong with the text; nothing else is thrown, for any text: 42601

@@ -1,11 +1,14 @@
 package io.nextval.jdbc.rows;
 
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.wire.Notice;
 import io.nextval.wire.program.SessionAction;
 import io.nextval.wire.program.SessionVariable;
 
 import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -79,10 +82,29 @@ public final class SessionActions {
             throws SQLException {
         SessionVariable variable = Session.variable(action.name());
         String value = action.value();
+        if (variable == SessionVariable.TIMEZONE && value != null) {
+            checkZone(value);
+        }
         if (!isOfTransaction(variable)) {
             session.set(variable, value);
         } else if (session.inBlock() || !autoCommit) {
             session.setForTransaction(variable, value == null ? variable.defaultValue() : value);
+        }
+    }
+
+    /** The server has checked the name, but its Java runtime may have newer time zone data. */
+    private static void checkZone(String name) throws SQLException {
+        try {
+            ZoneId unused = ZoneId.of(name);
+        } catch (DateTimeException e) {
+            throw Errors.of(
+                    new ValueException(
+                            ValueException.INVALID_PARAMETER_VALUE,
+                            "time zone \""
+                                    + name
+                                    + "\" is unknown to the driver's Java runtime, version "
+                                    + Runtime.version(),
+                            "update Java to get newer time zone data, or choose an equivalent zone"));
         }
     }
 

@@ -16,6 +16,7 @@ import java.time.ZoneId;
 final class NumberingReader {
 
     private static final int MONTHS = 12;
+    private static final String ZONE_NAME = "[\\w/+-]{1," + Numbering.ZONE_BYTES_MAX + "}";
 
     private final Tokens tokens;
     private @Nullable Boolean series;
@@ -93,9 +94,14 @@ final class NumberingReader {
                 return known;
             }
         }
+        if (tokens.isStored() && name.matches(ZONE_NAME)) {
+            return name;
+        }
         throw invalid(
-                "TIME ZONE \"" + Errors.shorten(name) + "\" is not the name of a time zone",
-                "use a name of the IANA database, such as 'UTC' or 'Asia/Kolkata'",
+                "TIME ZONE \""
+                        + Errors.shorten(name)
+                        + "\" is not the name of a time zone known to this Java runtime",
+                "use a name of the IANA database, such as 'UTC' or 'Asia/Kolkata'; if the name is correct, update Java to get newer time zone data",
                 position);
     }
 

@@ -127,12 +127,20 @@ public final class StatementReader {
      * @throws SqlException 0AX00 for a statement that is not served, or what its parts throw
      */
     public Statement read() throws SqlException {
-        String word = Identifier.fold(source.tokenAt(source.firstToken()));
-        return QUERIES.contains(word) ? query() : command(word);
+        return read(false);
     }
 
-    private Statement command(String word) throws SqlException {
-        Tokens tokens = new Tokens(source);
+    /** As {@link #read}, but accepts a time zone that this Java runtime lacks. */
+    public Statement readStored() throws SqlException {
+        return read(true);
+    }
+
+    private Statement read(boolean stored) throws SqlException {
+        String word = Identifier.fold(source.tokenAt(source.firstToken()));
+        return QUERIES.contains(word) ? query() : command(word, new Tokens(source, stored));
+    }
+
+    private Statement command(String word, Tokens tokens) throws SqlException {
         Token first = tokens.next(EXPECTED);
         return switch (word) {
             case "create" -> new DefinitionReader(tokens).create();

@@ -23,9 +23,15 @@ import java.util.function.Predicate;
 final class Tokens {
     private final SourceText source;
     private final List<Token> tokens = new ArrayList<>();
+    private final boolean stored;
     private int at;
 
     Tokens(SourceText source) {
+        this(source, false);
+    }
+
+    Tokens(SourceText source, boolean stored) {
+        this.stored = stored;
         this.source = source;
         String text = source.clean();
         Scanner scanner = new Scanner(text, source.firstToken());
@@ -40,6 +46,11 @@ final class Tokens {
     /** Returns the next token without reading it, or null at the end. */
     @Nullable Token peek() {
         return at < tokens.size() ? tokens.get(at) : null;
+    }
+
+    /** Returns whether a node wrote the statement; see {@link StatementReader#readStored}. */
+    boolean isStored() {
+        return stored;
     }
 
     boolean atEnd() {

@@ -12,6 +12,7 @@ import io.nextval.server.endpoint.binary.Replies;
 import io.nextval.server.execution.errors.FailureFrames;
 import io.nextval.server.execution.statements.AnswerMessages;
 import io.nextval.server.execution.statements.CountedAnswer;
+import io.nextval.server.execution.statements.Today;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
@@ -88,8 +89,7 @@ final class WireProposal implements Proposal {
         if (answer instanceof Answer.Started started) {
             await(postCommitActions.outcome(started), this::applied);
         } else if (answer instanceof Answer.NeedsDate needed) {
-            proposed = postCommitActions.today().add(command, needed);
-            replica.propose(this);
+            proposeWithDate(needed);
         } else if (answer instanceof Answer.Held held) {
             if (!postCommitActions.hold(held, replica, this::applied)) {
                 replies.reply(
@@ -106,6 +106,16 @@ final class WireProposal implements Proposal {
             } else {
                 await(end, this::tell);
             }
+        }
+    }
+
+    private void proposeWithDate(Answer.NeedsDate needed) {
+        Answer.Rejected refusal = Today.refusal(needed);
+        if (refusal != null) {
+            refuse(refusal);
+        } else {
+            proposed = postCommitActions.today().add(command, needed);
+            replica.propose(this);
         }
     }
 

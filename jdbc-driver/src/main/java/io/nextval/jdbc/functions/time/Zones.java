@@ -18,6 +18,10 @@ import java.util.regex.Pattern;
 
 /** Time zones by the names that PostgreSQL has for them. */
 public final class Zones {
+    /** Ends the hint for an unknown zone, since IANA adds names and Java's list follows later. */
+    public static final String IF_NEW =
+            "; if the name is correct, update Java to get newer time zone data";
+
     /** As in POSIX and PostgreSQL, an offset in a name counts west of Greenwich. */
     private static final Pattern POSIX =
             Pattern.compile("(?:utc|gmt)?([+-]?)(\\d{1,2})(?::(\\d\\d))?");
@@ -49,7 +53,7 @@ public final class Zones {
             throw new ValueException(
                     ValueException.INVALID_PARAMETER_VALUE,
                     "time zone " + TimeErrors.quoted(name) + " not recognized",
-                    "write a name such as UTC or Europe/Berlin");
+                    "write a name such as UTC or Europe/Berlin" + IF_NEW);
         }
         return zone;
     }

@@ -173,7 +173,7 @@ public final class ClusterDump {
         CreateSequence create;
         SequenceDefinition definition;
         try {
-            create = (CreateSequence) Parser.parse(sequence.item().create());
+            create = (CreateSequence) Parser.parseStored(sequence.item().create());
             definition = create.options().resolve();
         } catch (SqlException e) {
             throw new IOException(

@@ -28,7 +28,7 @@ public final class Definitions {
         try (Statement statement = cluster.createStatement();
                 ResultSet row = statement.executeQuery("SHOW CREATE SEQUENCE " + name.toSql())) {
             row.next();
-            return ((CreateSequence) Parser.parse(row.getString(1))).options().resolve();
+            return ((CreateSequence) Parser.parseStored(row.getString(1))).options().resolve();
         } catch (SqlException e) {
             throw new SQLException(
                     "the node runs a newer version than this command: " + e.getMessage(),

@@ -132,7 +132,7 @@ public final class DumpLoader implements AutoCloseable {
 
     static Statement parse(String sql, StatementReader statements) throws IOException {
         try {
-            return Parser.parse(sql);
+            return Parser.parseStored(sql);
         } catch (SqlException e) {
             throw unreadable(statements, e);
         }

@@ -179,7 +179,10 @@ public final class SessionChecks {
                     return known;
                 }
             }
-            throw bad(name, value, "write a name such as UTC or Europe/Berlin, or +02:00");
+            throw bad(
+                    name,
+                    value,
+                    "write a name such as UTC or Europe/Berlin, or +02:00" + Zones.IF_NEW);
         }
     }
 

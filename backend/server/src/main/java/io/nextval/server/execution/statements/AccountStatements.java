@@ -261,7 +261,7 @@ final class AccountStatements {
             Long settled = accounts == null ? null : accounts.settled();
             return new Found(
                     info,
-                    refusal,
+                    refusal == null ? null : Today.explained(refusal),
                     settled,
                     accounts == null || settled == null ? null : accounts.find(settled));
         }

@@ -271,7 +271,7 @@ final class CounterStatements {
     }
 
     private static Frame previewed(Answer answer) {
-        return answer instanceof Answer.Rejected refusal
+        return Today.explained(answer) instanceof Answer.Rejected refusal
                 ? FailureFrames.of(refusal, refusal.message())
                 : CountedAnswer.code(((Answer.Coded) answer).code(), List.of());
     }

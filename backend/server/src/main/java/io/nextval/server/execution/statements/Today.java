@@ -10,14 +10,17 @@ import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
+import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Clock;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -49,7 +52,39 @@ public final class Today {
         return zone == null ? command : dated(command, zone);
     }
 
-    /** The command with today's date in the zone that the state machine has asked for. */
+    /** Returns why this node cannot supply the date that the state machine asks for, or null. */
+    public static Answer.@Nullable Rejected refusal(Answer.NeedsDate needed) {
+        return find(needed.zone()) != null
+                ? null
+                : new Answer.Rejected(
+                        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                        "today's date is unknown, because the Java runtime of a node lacks the sequence's time zone \""
+                                + needed.zone()
+                                + '"',
+                        "The node runs Java " + Runtime.version() + ".",
+                        "Update Java on every node. Until then, pass on_date, or choose an equivalent zone with ALTER SEQUENCE ... TIME ZONE.");
+    }
+
+    /** Returns the answer of a read, with a refusal in place of a request for the date. */
+    static Answer explained(Answer answer) {
+        return answer instanceof Answer.NeedsDate needed
+                ? Objects.requireNonNull(refusal(needed))
+                : answer;
+    }
+
+    /** The node that created the sequence may have had newer time zone data than this one. */
+    private static @Nullable ZoneId find(String zone) {
+        try {
+            return ZoneId.of(zone);
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    /**
+     * The command with today's date in the zone that the state machine has asked for. Requires that
+     * there is no {@link #refusal}.
+     */
     public Command add(Command command, Answer.NeedsDate needed) {
         Object sequence = sequenceOf(command);
         if (sequence == null) {
@@ -64,11 +99,12 @@ public final class Today {
 
     /**
      * The choice for a read: with this node's date if the sequence has a zone and no date is given.
+     * If this node lacks the zone, the choice stays without a date; see {@link #explained}.
      */
     static CounterChoice addTo(CounterChoice choice, Numbering numbering) {
-        return choice.hasOwnDate() || numbering.zone().isEmpty()
-                ? choice
-                : dated(choice, ZoneId.of(numbering.zone()), Instant.now());
+        ZoneId zone =
+                choice.hasOwnDate() || numbering.zone().isEmpty() ? null : find(numbering.zone());
+        return zone == null ? choice : dated(choice, zone, Instant.now());
     }
 
     /** What the command's sequence is remembered by; null if the command takes no date. */

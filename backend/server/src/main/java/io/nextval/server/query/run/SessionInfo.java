@@ -1,5 +1,6 @@
 package io.nextval.server.query.run;
 
+import io.nextval.sql.Errors;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 
@@ -39,9 +40,11 @@ public record SessionInfo(String schema, String user, String database, Actor act
         } catch (DateTimeException e) {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE,
-                    "the session's time zone is not known to this node",
-                    "",
-                    "Use SET TIME ZONE with a name such as UTC or Europe/Berlin.",
+                    "the Java runtime of this node lacks the session's time zone \""
+                            + Errors.shorten(timeZone)
+                            + '"',
+                    "The node runs Java " + Runtime.version() + ".",
+                    "Update Java on every node, or use SET TIME ZONE with a name such as UTC or Europe/Berlin.",
                     0);
         }
     }

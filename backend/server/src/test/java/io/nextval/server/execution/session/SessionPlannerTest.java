@@ -115,7 +115,7 @@ class SessionPlannerTest {
                 "SET client_encoding = 'EBCDIC'; 22023; invalid value for parameter"
                         + " \"client_encoding\": \"EBCDIC\"; only UTF8 is supported",
                 "SET timezone = 'Nowhere/Land'; 22023; invalid value for parameter \"timezone\":"
-                        + " \"Nowhere/Land\"; write a name such as UTC or Europe/Berlin, or +02:00"
+                        + " \"Nowhere/Land\"; 'write a name such as UTC or Europe/Berlin, or +02:00; if the name is correct, update Java to get newer time zone data'"
             })
     void refusesWhatCanNotBeSet(String sql, String sqlState, String message, String hint) {
         SqlException refused = Planned.refused(sql);
