@@ -1,6 +1,8 @@
 package io.nextval.wire;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -8,6 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -56,7 +59,7 @@ public final class ValueText {
         if (number == 0) {
             return 1 / number < 0 ? "-0" : "0";
         }
-        BigDecimal decimal = new BigDecimal(Double.toString(number)).stripTrailingZeros();
+        BigDecimal decimal = shortest(number).stripTrailingZeros();
         int exponent = decimal.precision() - decimal.scale() - 1;
         if (exponent > PLAIN_EXPONENT_MIN && exponent < PLAIN_EXPONENT_MAX) {
             return decimal.toPlainString();
@@ -72,5 +75,26 @@ public final class ValueText {
                 + sign
                 + (size < 10 ? "0" : "")
                 + size;
+    }
+
+    /**
+     * Returns the decimal with the fewest digits that is nearer to this double than to any other.
+     * {@link Double#toString} sometimes has more digits, and which ones depends on the version of
+     * Java.
+     */
+    private static BigDecimal shortest(double number) {
+        BigDecimal exact = new BigDecimal(Math.abs(number));
+        BigDecimal half = new BigDecimal("0.5");
+        BigDecimal low = exact.add(new BigDecimal(Math.nextDown(Math.abs(number)))).multiply(half);
+        BigDecimal high = exact.add(new BigDecimal(Math.ulp(number)).multiply(half));
+        for (int digits = 1; ; digits++) {
+            // At a power of two, the next double above is twice as far away as the one below.
+            for (RoundingMode mode : List.of(RoundingMode.HALF_EVEN, RoundingMode.UP)) {
+                BigDecimal rounded = exact.round(new MathContext(digits, mode));
+                if (rounded.compareTo(low) > 0 && rounded.compareTo(high) < 0) {
+                    return number < 0 ? rounded.negate() : rounded;
+                }
+            }
+        }
     }
 }

@@ -30,9 +30,9 @@ class QueryTreeTest {
                         + "| SELECT CAST(a AS INTEGER), CAST(b AS VARCHAR) FROM t",
                 "SELECT CAST(a AS int8) FROM t | SELECT CAST(a AS BIGINT) FROM t",
                 "SELECT a FROM t WHERE a ILIKE 'x%'"
-                        + "| SELECT a FROM t WHERE UPPER(a) LIKE UPPER('x%')",
+                        + "| SELECT a FROM t WHERE LOWER(a) LIKE LOWER('x%')",
                 "SELECT a FROM t WHERE a NOT ILIKE ? ESCAPE '!'"
-                        + "| SELECT a FROM t WHERE UPPER(a) NOT LIKE UPPER(?) ESCAPE '!'",
+                        + "| SELECT a FROM t WHERE LOWER(a) NOT LIKE LOWER(?) ESCAPE '!'",
                 "SELECT a FROM t WHERE a ~ 'x' | SELECT a FROM t WHERE a ~ 'x'",
                 "SELECT (SELECT max(B) FROM U) FROM t WHERE A IN (SELECT C FROM V)"
                         + "| SELECT (SELECT MAX(b) FROM u) FROM t WHERE a IN (SELECT c FROM v)",

@@ -1,5 +1,6 @@
 package io.nextval.sql.reading;
 
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlNode;
@@ -41,7 +42,8 @@ final class CastTypes {
                             ? basic.getPrecision() >= BIGINT_CHARS
                             : name.equals("decimal")
                                     && basic.getPrecision() >= BIGINT_DIGITS
-                                    && basic.getScale() <= 0;
+                                    && basic.getPrecision() <= NUMERIC_DIGITS_MAX
+                                    && scale(basic) == 0;
             if (!bigint || !wide) {
                 return null;
             }
@@ -74,8 +76,8 @@ final class CastTypes {
                 return "varchar(" + precision + ")";
             }
             return name.equals("decimal")
-                            && Math.max(precision, basic.getScale()) <= NUMERIC_DIGITS_MAX
-                    ? "numeric(" + precision + "," + Math.max(basic.getScale(), 0) + ")"
+                            && Math.max(precision, Math.abs(scale(basic))) <= NUMERIC_DIGITS_MAX
+                    ? "numeric(" + precision + "," + scale(basic) + ")"
                     : null;
         }
         return TIMES.contains(name) ? name : null;
@@ -102,6 +104,10 @@ final class CastTypes {
             case "timestamptz" -> SqlTypeName.TIMESTAMP_WITH_LOCAL_TIME_ZONE;
             default -> null;
         };
+    }
+
+    private static int scale(SqlBasicTypeNameSpec type) {
+        return type.getScale() == RelDataType.SCALE_NOT_SPECIFIED ? 0 : type.getScale();
     }
 
     private static String name(SqlDataTypeSpec spec) {

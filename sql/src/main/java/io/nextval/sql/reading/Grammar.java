@@ -51,10 +51,11 @@ public final class Grammar {
     /**
      * Returns the statement's tree.
      *
-     * @throws SqlException 42601 not in the grammar, 54001 too large or too deep for this thread's
-     *     stack
+     * @throws SqlException 42601 not in the grammar, 0AX00 only in PostgreSQL's, 54001 too large or
+     *     too deep for this thread's stack
      */
     public static SqlNode parse(SourceText source) throws SqlException {
+        PostgresForms.refuseMisread(source);
         try {
             SqlNode tree = parser(source).parseStmt();
             TreeSize.check(tree);
@@ -82,6 +83,10 @@ public final class Grammar {
     private static SqlException error(SqlParseException e, SourceText source) {
         if (e.getCause() instanceof StackOverflowError) {
             return tooComplex();
+        }
+        SqlException unsupported = PostgresForms.findUnparsed(source);
+        if (unsupported != null) {
+            return unsupported;
         }
         return endsTooEarly(source)
                 ? Errors.syntaxAtEnd("", source.tokenStart(source.endOffset()) + 1)

@@ -24,7 +24,7 @@ import java.util.List;
 
 /**
  * Makes a query's tree what a planner of Calcite understands, in place: names are folded, {@code
- * a::type} becomes a CAST with Calcite's type, and {@code a ILIKE b} a LIKE of upper case.
+ * a::type} becomes a CAST with Calcite's type, and {@code a ILIKE b} a LIKE of lower case.
  */
 public final class QueryTree extends SqlBasicVisitor<@Nullable Void> {
     private final Names names;
@@ -99,7 +99,7 @@ public final class QueryTree extends SqlBasicVisitor<@Nullable Void> {
         for (int i = 0; i < 2; i++) {
             SqlNode operand = call.operand(i);
             call.setOperand(
-                    i, SqlStdOperatorTable.UPPER.createCall(operand.getParserPosition(), operand));
+                    i, SqlStdOperatorTable.LOWER.createCall(operand.getParserPosition(), operand));
         }
     }
 

@@ -82,7 +82,7 @@ public final class Arithmetic {
     }
 
     private static double real(Operator kind, double a, double b) {
-        if ((kind == Operator.DIVIDE || kind == Operator.MOD) && b == 0) {
+        if ((kind == Operator.DIVIDE || kind == Operator.MOD) && b == 0 && !Double.isNaN(a)) {
             throw divisionByZero();
         }
         double result =
@@ -97,6 +97,11 @@ public final class Arithmetic {
             throw new ValueException(
                     ValueException.NUMBER_OUT_OF_RANGE, "value out of range: overflow");
         }
+        boolean scaled = kind == Operator.TIMES || kind == Operator.DIVIDE;
+        if (scaled && result == 0 && a != 0 && b != 0 && !Double.isInfinite(b)) {
+            throw new ValueException(
+                    ValueException.NUMBER_OUT_OF_RANGE, "value out of range: underflow");
+        }
         return result;
     }
 
@@ -104,7 +109,7 @@ public final class Arithmetic {
         return switch (kind) {
             case PLUS -> a.add(b);
             case MINUS -> a.subtract(b);
-            case TIMES -> a.multiply(b);
+            case TIMES -> ValueCasts.plain(a).multiply(ValueCasts.plain(b));
             case DIVIDE -> divide(a, b);
             case MOD -> {
                 if (b.signum() == 0) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 public final class NumberFormat {
     private static final String SYNTAX_ERROR = "42601";
     private static final int DIGITS_MAX = 200;
+    private static final int DOUBLE_DIGITS = 15;
     private static final List<String> SIZE_UNITS = List.of("kB", "MB", "GB", "TB", "PB");
     private static final long UNIT = 1024;
     private static final long UNITS_SHOWN_MAX = 10 * UNIT;
@@ -28,6 +29,7 @@ public final class NumberFormat {
 
     private boolean filled = true;
     private boolean point;
+    private int pointAt;
     private int whole;
     private int decimals;
     private int zerosFrom = -1;
@@ -57,10 +59,17 @@ public final class NumberFormat {
                 at += element(pattern, at);
             }
         }
+        boolean endsWithPoint = template.length() == pointAt + 1 && signAt < whole;
         if (whole + decimals > DIGITS_MAX) {
             throw ValueException.notSupported("a pattern of more than " + DIGITS_MAX + " digits");
         } else if (minus && signAt >= 0) {
             throw new ValueException(SYNTAX_ERROR, "cannot use \"S\" and \"MI\" together");
+        } else if (point && whole == 0) {
+            throw refused(pattern, "write 0 or 9 before the decimal point");
+        } else if (point && decimals == 0 && !endsWithPoint) {
+            throw refused(
+                    pattern,
+                    "write 0 or 9 after the decimal point, or put the point in double quotes");
         }
     }
 
@@ -69,9 +78,8 @@ public final class NumberFormat {
         char c = pattern.charAt(at);
         if (Character.isLetter(c)
                 && REFUSED.stream().anyMatch(word -> startsWith(pattern, at, word))) {
-            throw new ValueException(
-                    ValueException.FEATURE_NOT_SUPPORTED,
-                    "the pattern \"" + Texts.shorten(pattern) + "\" is not supported",
+            throw refused(
+                    pattern,
                     "a number's pattern may have 9 0 . , D G S MI FM, and text in double quotes");
         } else if (startsWith(pattern, at, "FM")) {
             filled = false;
@@ -88,6 +96,7 @@ public final class NumberFormat {
                     throw new ValueException(SYNTAX_ERROR, "multiple decimal points");
                 }
                 point = true;
+                pointAt = template.length();
                 template.append('.');
             }
             case ',', 'G', 'g' -> template.append(',');
@@ -100,6 +109,13 @@ public final class NumberFormat {
             default -> template.append(LITERAL).append(c);
         }
         return 1;
+    }
+
+    private static ValueException refused(String pattern, String hint) {
+        return new ValueException(
+                ValueException.FEATURE_NOT_SUPPORTED,
+                "the pattern \"" + Texts.shorten(pattern) + "\" is not supported",
+                hint);
     }
 
     private void digit(char c) {
@@ -128,19 +144,42 @@ public final class NumberFormat {
             if (Math.abs(size) < UNITS_SHOWN_MAX) {
                 break;
             }
-            size = Math.round(size / (double) UNIT);
+            size = Long.signum(size) * Math.round(Math.abs(size / (double) UNIT));
             unit = larger;
         }
         return size + " " + unit;
     }
 
     public static String format(Object value, String pattern) {
-        return new NumberFormat(pattern).of(ValueCasts.decimal(value));
+        NumberFormat format = new NumberFormat(pattern);
+        if (value instanceof Double real) {
+            return format.of(real);
+        }
+        BigDecimal number =
+                ValueCasts.decimal(value).setScale(format.decimals, RoundingMode.HALF_UP);
+        return format.of(number, number.signum() < 0);
     }
 
-    private String of(BigDecimal value) {
-        BigDecimal number = value.setScale(decimals, RoundingMode.HALF_UP);
-        boolean negative = number.signum() < 0;
+    /** A double is rounded as C's printf does it: from its binary value, and with its sign. */
+    private String of(double real) {
+        if (!Double.isFinite(real)) {
+            throw ValueException.notSupported("to_char of " + ValueCasts.text(real));
+        }
+        BigDecimal exact = new BigDecimal(real);
+        if (decimals > 0
+                && exact.setScale(0, RoundingMode.HALF_EVEN).precision() + decimals
+                        > DOUBLE_DIGITS) {
+            throw new ValueException(
+                    ValueException.FEATURE_NOT_SUPPORTED,
+                    "to_char of a double precision value with more than "
+                            + DOUBLE_DIGITS
+                            + " digits is not supported",
+                    "cast the value to numeric, or use fewer decimals");
+        }
+        return of(exact.setScale(decimals, RoundingMode.HALF_EVEN), Math.copySign(1, real) < 0);
+    }
+
+    private String of(BigDecimal number, boolean negative) {
         String digits = digits(number);
         boolean signLast = signAt > 0 && signAt >= whole;
         String sign =
@@ -161,8 +200,9 @@ public final class NumberFormat {
             } else if (c == 'M') {
                 text.append(negative ? "-" : filled ? " " : "");
             } else if (c == ',') {
-                text.append(place > first ? "," : filled ? " " : "");
-            } else {
+                boolean afterDigit = place > 0 && " .".indexOf(digits.charAt(place - 1)) < 0;
+                text.append(afterDigit ? "," : filled ? " " : "");
+            } else if (place < digits.length()) {
                 char digit = digits.charAt(place);
                 text.append(place == first && !signLast ? sign : "");
                 text.append(digit != ' ' || filled ? String.valueOf(digit) : "");
@@ -178,7 +218,7 @@ public final class NumberFormat {
         String plain = number.abs().toPlainString();
         String before = decimals == 0 ? plain : plain.substring(0, plain.length() - decimals - 1);
         String after = plain.substring(plain.length() - decimals);
-        if (before.length() > whole && !(before.equals("0") && decimals > 0)) {
+        if (before.length() > whole) {
             return "#".repeat(whole) + (point ? "." : "") + "#".repeat(decimals);
         }
         // FM drops the zeros at the end that only a 9 asks for.
@@ -186,14 +226,14 @@ public final class NumberFormat {
         while (!filled && shown > zeroDecimals && after.charAt(shown - 1) == '0') {
             shown--;
         }
-        if (before.equals("0") && (shown > 0 || whole == 0)) {
+        if (before.equals("0") && shown > 0) {
             before = "";
         }
         int zeros = zerosFrom < 0 ? 0 : Math.max(0, whole - zerosFrom - before.length());
         return " ".repeat(whole - zeros - before.length())
                 + "0".repeat(zeros)
                 + before
-                + (point ? "." : "")
+                + (decimals > 0 ? "." : "")
                 + after.substring(0, shown)
                 + " ".repeat(decimals - shown);
     }

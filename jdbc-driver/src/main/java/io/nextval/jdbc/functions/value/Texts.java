@@ -1,6 +1,6 @@
 package io.nextval.jdbc.functions.value;
 
-import java.util.Locale;
+import java.util.function.IntUnaryOperator;
 
 /** String functions that count characters, not UTF-16 units, and bound what they make. */
 public final class Texts {
@@ -80,7 +80,7 @@ public final class Texts {
 
     public static String pad(String text, long length, String fill, boolean atStart) {
         checkLength(length);
-        int missing = (int) length - length(text);
+        int missing = (int) Math.max(0, length) - length(text);
         if (missing <= 0) {
             return left(text, Math.max(0, length));
         }
@@ -191,13 +191,25 @@ public final class Texts {
         return left.concat(right);
     }
 
+    /** Maps each character by itself, as PostgreSQL does; Java's rules depend on the context. */
     public static String lower(String text) {
-        return text.toLowerCase(Locale.ROOT);
+        return mapped(text, Character::toLowerCase);
     }
 
+    /** Maps each character to one character, as PostgreSQL does; Java would turn ß into SS. */
     public static String upper(String text) {
         checkLength(text.length());
-        return text.toUpperCase(Locale.ROOT);
+        return mapped(text, Character::toUpperCase);
+    }
+
+    private static String mapped(String text, IntUnaryOperator mapping) {
+        StringBuilder result = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); ) {
+            int c = text.codePointAt(i);
+            result.appendCodePoint(mapping.applyAsInt(c));
+            i += Character.charCount(c);
+        }
+        return result.toString();
     }
 
     public static void checkLength(long chars) {

@@ -16,6 +16,8 @@ public final class ValueCasts {
     private static final int DOUBLE_DIGITS = 15;
     private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]++");
 
+    private static final Pattern NOT_FINITE = Pattern.compile("(?i)[+-]?(nan|inf|infinity)");
+
     private ValueCasts() {}
 
     /** Casts to any type except those of time, which need a session. */
@@ -56,11 +58,11 @@ public final class ValueCasts {
     }
 
     private static Long parsed(String text, String typeName) {
-        if (!INTEGER.matcher(text.trim()).matches()) {
+        if (!INTEGER.matcher(unpadded(text)).matches()) {
             throw badText(typeName, text);
         }
         try {
-            return Arithmetic.inRange(Long.parseLong(text.trim()), typeName);
+            return Arithmetic.inRange(Long.parseLong(unpadded(text)), typeName);
         } catch (NumberFormatException | ValueException e) {
             throw new ValueException(
                     ValueException.NUMBER_OUT_OF_RANGE,
@@ -69,6 +71,11 @@ public final class ValueCasts {
                             + "\" is out of range for type "
                             + TypeNames.displayName(typeName));
         }
+    }
+
+    /** Unlike {@link String#trim}, PostgreSQL does not skip other control characters. */
+    private static String unpadded(String text) {
+        return Texts.trim(text, " \t\n\r\f\013", true, true);
     }
 
     /** Returns a Long, Double or BigDecimal as a BigDecimal, without rounding. */
@@ -89,21 +96,26 @@ public final class ValueCasts {
             if (real.isNaN() || real.isInfinite()) {
                 throw outOfRange("numeric");
             }
-            BigDecimal exact = new BigDecimal(Double.toString(real));
-            return exact.round(new MathContext(DOUBLE_DIGITS)).stripTrailingZeros();
+            MathContext digits = new MathContext(DOUBLE_DIGITS, RoundingMode.HALF_EVEN);
+            return plain(new BigDecimal(real).round(digits).stripTrailingZeros());
         }
         if (value instanceof String text) {
-            if (!text.trim().matches("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]{1,8})?")) {
+            if (NOT_FINITE.matcher(unpadded(text)).matches()) {
+                throw ValueException.notSupported("the numeric value " + unpadded(text));
+            } else if (!unpadded(text)
+                    .matches("[+-]?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][+-]?[0-9]{1,8})?")) {
                 throw badText("numeric", text);
             }
-            BigDecimal number = new BigDecimal(text.trim());
-            return Arithmetic.checked(number.scale() < 0 ? plain(number) : number);
+            return Arithmetic.checked(plain(new BigDecimal(unpadded(text))));
         }
         throw cannot(value, "numeric");
     }
 
-    private static BigDecimal plain(BigDecimal number) {
-        return Arithmetic.checked(number).setScale(0, RoundingMode.UNNECESSARY);
+    /** A numeric has no negative scale, which would swallow the decimals of a product. */
+    static BigDecimal plain(BigDecimal number) {
+        return number.scale() >= 0
+                ? number
+                : Arithmetic.checked(number).setScale(0, RoundingMode.UNNECESSARY);
     }
 
     /** Rounds to {@code numeric(precision, scale)}. */
@@ -115,26 +127,27 @@ public final class ValueCasts {
                     "numeric field overflow",
                     "the type is numeric(" + precision + ", " + scale + ")");
         }
-        return scaled;
+        return plain(scaled);
     }
 
     private static Double real(Object value) {
         if (value instanceof Number number) {
             double real = number.doubleValue();
-            if (Double.isInfinite(real) && !(value instanceof Double)) {
+            if (value instanceof BigDecimal exact
+                    && (Double.isInfinite(real) || (real == 0 && exact.signum() != 0))) {
                 throw outOfRange("float8");
             }
             return real;
         }
         if (value instanceof String text) {
-            String trimmed = text.trim();
+            String trimmed = unpadded(text);
             try {
                 if (trimmed.matches("[+-]?[0-9.]+([eE][+-]?[0-9]+)?")) {
-                    return Double.valueOf(trimmed);
+                    return finite(trimmed);
                 }
                 return switch (trimmed.toLowerCase(Locale.ROOT)) {
-                    case "nan" -> Double.NaN;
-                    case "infinity", "+infinity", "inf" -> Double.POSITIVE_INFINITY;
+                    case "nan", "+nan", "-nan" -> Double.NaN;
+                    case "infinity", "+infinity", "inf", "+inf" -> Double.POSITIVE_INFINITY;
                     case "-infinity", "-inf" -> Double.NEGATIVE_INFINITY;
                     default -> throw badText("float8", text);
                 };
@@ -145,6 +158,17 @@ public final class ValueCasts {
         throw cannot(value, "float8");
     }
 
+    /** Java reads a number beyond the range of a double as infinity or zero. */
+    private static Double finite(String number) {
+        double real = Double.parseDouble(number);
+        if (Double.isInfinite(real) || (real == 0 && number.matches("[-+0.]*+[1-9].*"))) {
+            throw new ValueException(
+                    ValueException.NUMBER_OUT_OF_RANGE,
+                    '"' + Texts.shorten(number) + "\" is out of range for type double precision");
+        }
+        return real;
+    }
+
     private static Boolean bool(Object value) {
         if (value instanceof Boolean flag) {
             return flag;
@@ -153,7 +177,7 @@ public final class ValueCasts {
             return number != 0;
         }
         if (value instanceof String text) {
-            return switch (text.trim().toLowerCase(Locale.ROOT)) {
+            return switch (unpadded(text).toLowerCase(Locale.ROOT)) {
                 case "t", "tr", "tru", "true", "y", "ye", "yes", "on", "1" -> true;
                 case "f", "fa", "fal", "fals", "false", "n", "no", "of", "off", "0" -> false;
                 default -> throw badText("bool", text);

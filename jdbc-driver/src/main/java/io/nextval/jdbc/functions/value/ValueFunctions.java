@@ -44,7 +44,11 @@ public final class ValueFunctions {
             case "rtrim" -> a -> Texts.trim(text(a, 0), characters(a), false, true);
             case "btrim" -> a -> Texts.trim(text(a, 0), characters(a), true, true);
             case "substr", "substring" ->
-                    a -> Texts.substring(text(a, 0), number(a, 1), optional(a, 2));
+                    a ->
+                            Texts.substring(
+                                    text(a, 0),
+                                    number(a, 1),
+                                    a.length > 2 ? number(a, 2) : Long.MAX_VALUE);
             case "strpos" -> a -> Texts.position(text(a, 0), text(a, 1));
             case "position" -> a -> Texts.position(text(a, 1), text(a, 0));
             case "replace" -> a -> Texts.replace(text(a, 0), text(a, 1), text(a, 2));
@@ -71,8 +75,8 @@ public final class ValueFunctions {
 
     private static @Nullable Body numeric(String name) {
         return switch (name) {
-            case "abs" -> a -> number(a).signum() < 0 ? negated(a) : a[0];
-            case "sign" -> a -> like(a[0], BigDecimal.valueOf(number(a).signum()));
+            case "abs" -> ValueFunctions::absolute;
+            case "sign" -> ValueFunctions::sign;
             case "ceil", "ceiling" -> a -> rounded(a, RoundingMode.CEILING);
             case "floor" -> a -> rounded(a, RoundingMode.FLOOR);
             case "round" -> a -> rounded(a, RoundingMode.HALF_UP);
@@ -106,9 +110,7 @@ public final class ValueFunctions {
     }
 
     private static String formatted(@Nullable Object[] a) {
-        if (a[0] instanceof Double real && !Double.isFinite(real)) {
-            return ValueCasts.text(real);
-        } else if (a[0] instanceof Number number) {
+        if (a[0] instanceof Number number) {
             return NumberFormat.format(number, text(a, 1));
         }
         throw ValueException.notSupported(
@@ -127,23 +129,33 @@ public final class ValueFunctions {
                 return real;
             }
             RoundingMode used = mode == RoundingMode.HALF_UP ? RoundingMode.HALF_EVEN : mode;
-            return new BigDecimal(Double.toString(real)).setScale((int) scale, used).doubleValue();
+            return Math.copySign(
+                    new BigDecimal(Double.toString(real)).setScale((int) scale, used).doubleValue(),
+                    real);
         }
         BigDecimal number = number(a).setScale((int) scale, mode);
         return like(value, number.scale() < 0 ? number.setScale(0) : number);
     }
 
-    private static Object negated(@Nullable Object[] a) {
-        return Arithmetic.negate(argument(a, 0), "int8");
+    private static Object absolute(@Nullable Object[] a) {
+        Object value = argument(a, 0);
+        if (value instanceof Double real) {
+            return Math.abs(real);
+        }
+        return number(a).signum() < 0 ? Arithmetic.negate(value, "int8") : value;
+    }
+
+    private static Object sign(@Nullable Object[] a) {
+        if (a[0] instanceof Double real) {
+            return real > 0 ? 1.0 : real < 0 ? -1.0 : 0.0;
+        }
+        return like(a[0], BigDecimal.valueOf(number(a).signum()));
     }
 
     /** The number in the type of the value: integers stay integers. */
     private static Object like(@Nullable Object value, BigDecimal number) {
         if (value instanceof Long) {
             return ValueCasts.integer(number, "int8");
-        }
-        if (value instanceof Double) {
-            return number.doubleValue();
         }
         return number;
     }
@@ -153,6 +165,11 @@ public final class ValueFunctions {
             throw new ValueException(
                     ValueException.INVALID_ARGUMENT_FOR_POWER,
                     "a negative number raised to a non-integer power yields a complex result");
+        }
+        if (base == 0 && exponent < 0) {
+            throw new ValueException(
+                    ValueException.INVALID_ARGUMENT_FOR_POWER,
+                    "zero raised to a negative power is undefined");
         }
         return finite(Math.pow(base, exponent));
     }
@@ -188,10 +205,6 @@ public final class ValueFunctions {
 
     private static double real(@Nullable Object[] arguments, int index) {
         return ((Number) argument(arguments, index)).doubleValue();
-    }
-
-    private static long optional(@Nullable Object[] arguments, int index) {
-        return index < arguments.length ? number(arguments, index) : Integer.MAX_VALUE;
     }
 
     private static String characters(@Nullable Object[] arguments) {

@@ -42,7 +42,13 @@ final class ExpressionComparisonIT {
     private static final long SEED = Long.getLong("nextval.seed", 2026);
     private static final int EXPRESSIONS = Integer.getInteger("nextval.expressions", 200);
 
-    private final EmbeddedPostgres server = EmbeddedPostgres.start();
+    /** With Unicode's case mapping and order, whatever the machine's locale. */
+    private final EmbeddedPostgres server =
+            EmbeddedPostgres.builder()
+                    .setLocaleConfig("locale-provider", "builtin")
+                    .setLocaleConfig("builtin-locale", "C.UTF-8")
+                    .start();
+
     private final Connection postgres = server.getPostgresDatabase().getConnection();
     private final PostgresNode node;
     private final Map<String, Connection> nextval = new LinkedHashMap<>();
@@ -78,13 +84,22 @@ final class ExpressionComparisonIT {
 
     @Test
     void answersTheListedQueriesAsPostgresDoes() throws IOException, SQLException {
-        List<String> queries = queries();
+        List<String> queries = queries("expressions.txt");
         assertThat(queries).hasSizeGreaterThan(60);
         List<String> differences = new ArrayList<>();
         for (String sql : queries) {
             compare(sql, List.of(), 41, List.copyOf(nextval.keySet()), differences);
         }
         assertThat(differences).isEmpty();
+    }
+
+    @Test
+    void refusesAsUnsupportedWhatItWouldAnswerDifferently() throws IOException, SQLException {
+        Connection driver = Objects.requireNonNull(nextval.get("JDBC"));
+        for (String sql : queries("unsupported-expressions.txt")) {
+            assertThat(outcome(postgres, sql, List.of(), 41)).as(sql).doesNotStartWith("ERROR");
+            assertThat(outcome(driver, sql, List.of(), 41)).as(sql).startsWith("ERROR 0AX00");
+        }
     }
 
     @Test
@@ -233,8 +248,8 @@ final class ExpressionComparisonIT {
         }
     }
 
-    private static List<String> queries() throws IOException {
-        try (InputStream in = ExpressionComparisonIT.class.getResourceAsStream("expressions.txt")) {
+    private static List<String> queries(String resource) throws IOException {
+        try (InputStream in = ExpressionComparisonIT.class.getResourceAsStream(resource)) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))

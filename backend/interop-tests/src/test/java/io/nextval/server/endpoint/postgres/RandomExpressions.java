@@ -5,21 +5,47 @@ import java.util.SplittableRandom;
 /** Seeded random queries with typed expressions around the sequences {@code a} and {@code b}. */
 final class RandomExpressions {
     private static final String[] TEXTS = {
-        "'INV-'", "'/'", "''", "'0'", "'ä€'", "' x '", "'it''s'", "'Ab-12'"
+        "'INV-'", "'/'", "''", "'0'", "'ä€'", "' x '", "'it''s'", "'Ab-12'", "'straße'", "'İΟΣ'"
     };
 
     private static final String[] INTEGERS = {
         "1", "2", "3", "7", "10", "97", "1000", "-1", "-12", "100000", "3000000000", "0"
     };
 
-    private static final String[] DECIMALS = {"0.5", "1.25", "-2.50", "100.0", "0.001", "3.14159"};
+    private static final String[] DECIMALS = {
+        "0.5", "1.25", "-2.50", "100.0", "0.001", "3.14159", "1e3", "2.5e-1"
+    };
 
     private static final String[] PATTERNS = {
-        "FM000000", "000000", "999999", "FM999999", "9999999999", "FM0000000000", "999G999G999",
-                "FM999,999,990.00", "9999990.999", "FM9999999.999", "S000000", "FMS9999999",
-                "9999999S",
-        "9999999.99S", "FM9999999.99S", "9999999MI", "FM9999999MI", "MI0000000", "\"INV-\"FM000000",
-                "FM000-000", "FM00/0000\"x\"", "000 000", "990", "fm9990", "9999990D9", "#0000"
+        "FM000000",
+        "000000",
+        "999999",
+        "FM999999",
+        "9999999999",
+        "FM0000000000",
+        "999G999G999",
+        "FM999,999,990.00",
+        "9999990.999",
+        "FM9999999.999",
+        "S000000",
+        "FMS9999999",
+        "9999999S",
+        "9999999.99S",
+        "FM9999999.99S",
+        "9999999MI",
+        "FM9999999MI",
+        "MI0000000",
+        "\"INV-\"FM000000",
+        "FM000-000",
+        "FM00/0000\"x\"",
+        "000 000",
+        "990",
+        "fm9990",
+        "9999990D9",
+        "#0000",
+        "FM9999999.",
+        "9999999D",
+        "FM9999990.999,999"
     };
 
     private static final String[] DATES = {
@@ -86,7 +112,7 @@ final class RandomExpressions {
             case 1 -> "nextval('a') " + of("+", "-", "*", "%") + " " + integer(2);
             case 2 ->
                     "to_char(nextval('a') "
-                            + of("", "* 0.01", "* -1", "/ 7.0")
+                            + of("", "* 0.01", "* -1", "/ 7.0", "/ 4000::float8")
                             + ", '"
                             + of(PATTERNS)
                             + "')";
@@ -146,7 +172,11 @@ final class RandomExpressions {
                             + " ("
                             + numeric(below)
                             + ")";
-            case 2 -> "(" + integer(below) + ")::" + of("numeric", "numeric(16, 2)");
+            case 2 ->
+                    "("
+                            + integer(below)
+                            + ")::"
+                            + of("numeric", "numeric(16, 2)", "numeric(16, -1)", "float8::numeric");
             case 3 -> of("round", "trunc") + "(" + numeric(below) + of("", ", 1", ", -1") + ")";
             case 4 -> of("floor", "ceil", "abs") + "(" + numeric(below) + ")";
             default -> "extract(" + of("year", "month", "doy") + " FROM " + date() + ")";
@@ -200,11 +230,7 @@ final class RandomExpressions {
                             + ")::"
                             + of("text", "varchar(3)::text");
             case 7 -> of("left", "right", "substr") + "(" + text(below) + ", " + size() + ")";
-            case 8 ->
-                    of("upper", "lower", "reverse", "trim", "ltrim")
-                            + "("
-                            + text(below).replace("ä", "a")
-                            + ")";
+            case 8 -> of("upper", "lower", "reverse", "trim", "ltrim") + "(" + text(below) + ")";
             case 9 -> "to_char(" + date() + ", '" + of(DATES) + "')";
             case 10 ->
                     of(

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** PostgreSQL's rules for casts, and the types that they give to a statement's parameters. */
 final class Coercions {
     private static final Pattern LIMITED =
-            Pattern.compile("(varchar|numeric)\\((\\d+)(?:,(\\d+))?\\)");
+            Pattern.compile("(varchar|numeric)\\((\\d+)(?:,(-?\\d+))?\\)");
 
     private final String[] parameterTypes;
 

@@ -26,7 +26,6 @@ final class Signatures {
                     Map.entry("left", "text text int4"),
                     Map.entry("right", "text text int4"),
                     Map.entry("substr", "text text int4 int4?"),
-                    Map.entry("substring", "text text int4 int4?"),
                     Map.entry("btrim", "text text text?"),
                     Map.entry("ltrim", "text text text?"),
                     Map.entry("rtrim", "text text text?"),
@@ -66,6 +65,7 @@ final class Signatures {
                     case "concat", "concat_ws", "format" -> variadic(name, arguments);
                     case "round", "trunc", "floor", "ceil" -> rounding(name, arguments);
                     case "to_char" -> toChar(arguments);
+                    case "substring" -> substring(arguments);
                     default ->
                             FIXED.containsKey(name)
                                     ? fixed(name, FIXED.get(name), arguments)
@@ -160,6 +160,25 @@ final class Signatures {
                 name,
                 arguments.get(0).type().equals("numeric") ? "numeric numeric" : "float8 float8",
                 arguments);
+    }
+
+    /** PostgreSQL reads {@code substring(text, text [, text])} as a search for a pattern. */
+    private @Nullable Typed substring(List<Typed> arguments) throws SqlException {
+        List<Typed> bounds = arguments.subList(1, arguments.size());
+        if (!bounds.isEmpty() && bounds.stream().allMatch(Signatures::isText)) {
+            throw Errors.error(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "substring with a pattern is not supported in this statement",
+                    "write positions as integers, without quotes",
+                    0);
+        }
+        return fixed("substring", "text text int4 int4?", arguments);
+    }
+
+    private static boolean isText(Typed value) {
+        return value.type().equals("text")
+                || (value.source() instanceof ColumnSource.Constant constant
+                        && constant.value() instanceof String);
     }
 
     /** A value without a type is a number if the pattern has a place for a digit. */

@@ -7,6 +7,7 @@ import io.nextval.server.query.value.Types;
 import io.nextval.server.text.NearestName;
 import io.nextval.sql.SqlState;
 
+import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.sql.SqlBasicFunction;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
@@ -14,6 +15,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlOperatorBinding;
 import org.apache.calcite.sql.SqlOperatorTable;
 import org.apache.calcite.sql.SqlSyntax;
 import org.apache.calcite.sql.fun.SqlLibraryOperators;
@@ -74,14 +76,12 @@ public final class Functions implements SqlOperatorTable {
         Stream.of(
                         SqlStdOperatorTable.AVG,
                         SqlStdOperatorTable.CAST,
-                        SqlStdOperatorTable.CEIL,
                         SqlStdOperatorTable.COALESCE,
                         SqlStdOperatorTable.COUNT,
                         SqlStdOperatorTable.CURRENT_CATALOG,
                         SqlStdOperatorTable.CURRENT_SCHEMA,
                         SqlStdOperatorTable.CURRENT_USER,
                         SqlStdOperatorTable.EVERY,
-                        SqlStdOperatorTable.FLOOR,
                         SqlStdOperatorTable.LISTAGG,
                         SqlStdOperatorTable.MAX,
                         SqlStdOperatorTable.MIN,
@@ -111,7 +111,7 @@ public final class Functions implements SqlOperatorTable {
     private void addOwn() {
         SqlReturnTypeInference text = ReturnTypes.VARCHAR_NULLABLE;
         SqlReturnTypeInference integer = ReturnTypes.INTEGER_NULLABLE;
-        SqlReturnTypeInference same = ReturnTypes.ARG0_NULLABLE;
+
         for (String name : List.of("lower", "upper", "initcap", "reverse")) {
             own(name, text, arguments("s"));
         }
@@ -141,11 +141,12 @@ public final class Functions implements SqlOperatorTable {
         own("concat", text, OperandTypes.ONE_OR_MORE);
         own("greatest", common(), OperandTypes.SAME_VARIADIC);
         own("least", common(), OperandTypes.SAME_VARIADIC);
-        for (String name : List.of("abs", "sign", "ceiling")) {
-            own(name, same, arguments("n"));
+        own("abs", ReturnTypes.ARG0_NULLABLE, arguments("n"));
+        for (String name : List.of("sign", "floor", "ceil", "ceiling")) {
+            own(name, Functions::roundedType, arguments("n"));
         }
-        own("round", same, arguments("n[i]"));
-        own("trunc", same, arguments("n[i]"));
+        own("round", Functions::roundedType, arguments("n[i]"));
+        own("trunc", Functions::roundedType, arguments("n[i]"));
         own("power", ReturnTypes.DOUBLE_NULLABLE, arguments("nn"));
         own("sqrt", ReturnTypes.DOUBLE_NULLABLE, arguments("n"));
         SqlReturnTypeInference name = ReturnTypes.VARCHAR_NULLABLE;
@@ -230,6 +231,16 @@ public final class Functions implements SqlOperatorTable {
                         .withSyntax(SqlSyntax.FUNCTION_ID));
     }
 
+    /**
+     * PostgreSQL rounds no integers: it converts them to float8, or to numeric for a given scale.
+     */
+    private static RelDataType roundedType(SqlOperatorBinding call) {
+        String type = Types.nameOf(call.getOperandType(0));
+        boolean numeric =
+                type.equals("numeric") || (call.getOperandCount() > 1 && !type.equals("float8"));
+        return Types.nullable(call.getTypeFactory(), numeric ? "numeric" : "float8");
+    }
+
     private static SqlReturnTypeInference typeNamed(String typeName) {
         return binding -> Types.nullable(binding.getTypeFactory(), typeName);
     }
@@ -274,9 +285,11 @@ public final class Functions implements SqlOperatorTable {
                         default -> SqlTypeFamily.INTEGER;
                     });
         }
+        // Calcite checks no types at all in a call that omits an optional argument.
         return bracket < 0
                 ? OperandTypes.family(families)
-                : OperandTypes.family(families, i -> i >= bracket);
+                : OperandTypes.family(families.subList(0, bracket))
+                        .or(OperandTypes.family(families));
     }
 
     /** Arguments of whatever type, since an object is named by a text or by its oid. */

@@ -19,11 +19,16 @@ import io.nextval.sql.Identifier;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** The functions of {@link Functions} over values; each gives NULL for a NULL but where said. */
 public final class ScalarFunctions {
+
+    /** These compute in the type of their result, to which the first argument is cast. */
+    public static final Set<String> NUMERIC =
+            Set.of("abs", "sign", "floor", "ceil", "ceiling", "round", "trunc");
 
     private ScalarFunctions() {}
 

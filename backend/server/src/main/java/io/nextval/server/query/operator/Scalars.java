@@ -367,6 +367,8 @@ final class Scalars {
         boolean takesNull = ScalarFunctions.takesNull(name);
         boolean takesNames = takesNull || name.startsWith("quote_");
         List<Scalar> operands = build(call.getOperands());
+        String type = Types.nameOf(call.getType());
+        boolean ofNumber = ScalarFunctions.NUMERIC.contains(name);
         return (run, row) -> {
             @Nullable Object[] arguments = new @Nullable Object[operands.size()];
             for (int i = 0; i < arguments.length; i++) {
@@ -378,6 +380,10 @@ final class Scalars {
                 } else {
                     arguments[i] = TimeCasts.shown(arguments[i], run.clock());
                 }
+            }
+            if (ofNumber) {
+                arguments[0] = QueryCasts.cast(arguments[0], type);
+                return QueryCasts.cast(body.apply(arguments), type);
             }
             return body.apply(arguments);
         };

@@ -5,10 +5,13 @@ import io.nextval.server.query.function.Functions;
 import io.nextval.server.query.function.ObjectNames;
 import io.nextval.server.query.function.RowFunction;
 import io.nextval.server.query.pattern.RegexFunctions;
+import io.nextval.server.query.value.QueryException;
 import io.nextval.sql.Parser;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Query;
 
+import org.apache.calcite.sql.SqlBasicTypeNameSpec;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlCollectionTypeNameSpec;
@@ -19,16 +22,20 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
+import org.apache.calcite.sql.fun.SqlFloorFunction;
 import org.apache.calcite.sql.fun.SqlLibraryOperators;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -93,6 +100,9 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
     /** As {@link #written}, for what has its name already. */
     private static SqlNode source(SqlNode original) {
         SqlNode node = TimeForms.written(original);
+        if (node instanceof SqlNumericLiteral number && !number.isExact()) {
+            return numeric(number);
+        }
         if (!(node instanceof SqlCall call)) {
             return node;
         }
@@ -118,8 +128,21 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                 && call.operandCount() == 2
                 && call.operand(1) instanceof SqlCharStringLiteral) {
             return Functions.call(RegexFunctions.SUBSTRING, position, call.getOperandList());
+        } else if (isFunction(call, "substring")
+                && call.operandCount() == 3
+                && call.operand(1) instanceof SqlCharStringLiteral
+                && call.operand(2) instanceof SqlCharStringLiteral) {
+            throw new QueryException(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "substring with a SIMILAR pattern is not supported",
+                    "write positions as integers, without quotes, or use substring(text FROM 'regular expression')",
+                    position.getLineNum(),
+                    position.getColumnNum());
         } else if (call.getOperator().equals(SqlStdOperatorTable.ITEM)) {
             return Functions.call(Functions.ELEMENT, position, call.getOperandList());
+        } else if (call.getOperator() instanceof SqlFloorFunction function) {
+            return Functions.call(
+                    function.getName().toLowerCase(Locale.ROOT), position, call.getOperandList());
         } else if (call.getKind() == SqlKind.BITXOR) {
             return Functions.call("power", position, call.getOperandList());
         } else if (call.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
@@ -172,6 +195,17 @@ final class PgForms extends SqlBasicVisitor<@Nullable Void> {
                 Functions.ARRAY_OF_QUERY,
                 position,
                 List.of(SqlStdOperatorTable.SCALAR_QUERY.createCall(position, one)));
+    }
+
+    /** A constant such as {@code 1e3} is a double in Calcite, and a numeric in PostgreSQL. */
+    private static SqlNode numeric(SqlNumericLiteral number) {
+        SqlParserPos position = number.getParserPosition();
+        return SqlStdOperatorTable.CAST.createCall(
+                position,
+                SqlLiteral.createCharString(
+                        number.getValueAs(BigDecimal.class).toString(), position),
+                new SqlDataTypeSpec(
+                        new SqlBasicTypeNameSpec(SqlTypeName.DECIMAL, position), position));
     }
 
     private static boolean isParameters(SqlNode node) {

@@ -5,6 +5,7 @@ import io.nextval.jdbc.functions.time.TimeCasts;
 import io.nextval.jdbc.functions.value.Texts;
 import io.nextval.jdbc.functions.value.TypeNames;
 import io.nextval.jdbc.functions.value.ValueCasts;
+import io.nextval.jdbc.functions.value.ValueException;
 import io.nextval.sql.KeyText;
 import io.nextval.sql.SqlException;
 
@@ -34,6 +35,8 @@ public final class QueryCasts {
             }
         } else if (cast instanceof BigDecimal number && Types.isConstrained(type)) {
             return ValueCasts.fitted(number, type.getPrecision(), type.getScale());
+        } else if (cast instanceof Double real && type.getSqlTypeName() == SqlTypeName.REAL) {
+            return singlePrecision(real);
         } else if (TypeNames.isTime(typeName)) {
             return TimeCasts.rounded(cast, type.getPrecision());
         }
@@ -53,6 +56,15 @@ public final class QueryCasts {
     /** Casts to one of our types, except those of time: they need a session. */
     public static @Nullable Object cast(@Nullable Object value, String typeName) {
         return ValueCasts.cast(plain(value, typeName), typeName);
+    }
+
+    /** Returns the double that is printed with the digits of the nearest float. */
+    private static Double singlePrecision(double real) {
+        float single = (float) real;
+        if (Float.isInfinite(single) != Double.isInfinite(real) || (single == 0 && real != 0)) {
+            throw new ValueException(ValueException.NUMBER_OUT_OF_RANGE, "real out of range");
+        }
+        return Double.valueOf(Float.toString(single));
     }
 
     private static @Nullable Object plain(@Nullable Object value, String typeName) {
