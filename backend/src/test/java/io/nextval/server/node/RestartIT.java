@@ -11,6 +11,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.fixtures.ThreeNodes;
+import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.Sql;
@@ -31,13 +32,16 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,10 +97,16 @@ final class RestartIT {
                 new NodeConfig("n1", directory.resolve("other"), ANY, null, ANY, ANY, Map.of());
         try (Node healthy = Node.start(config.with(scram("anna", "new")))) {
             assertThat(healthy.awaitReady(LIMIT)).isTrue();
-            Sql.execute(
+            String url =
                     "jdbc:nextval://%s,%s/?user=anna&password=new"
-                            .formatted(behind.clientAddress(), healthy.clientAddress()),
-                    "CREATE SEQUENCE orders");
+                            .formatted(behind.clientAddress(), healthy.clientAddress());
+            Sql.execute(url, "CREATE SEQUENCE orders");
+            for (Distribution release : Distribution.releases()) {
+                try (Connection connection = release.driver().connect(url, new Properties());
+                        Statement statement = connection.createStatement()) {
+                    assertThat(statement.execute("SELECT nextval('orders')")).isTrue();
+                }
+            }
         }
     }
 
