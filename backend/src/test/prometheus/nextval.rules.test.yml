@@ -257,7 +257,7 @@ tests:
                 At the limit, the cluster refuses whatever would grow its state. Largest consumers:
                 accounts 3MiB; keys 1MiB; sequence public.invoices 4MiB; `nextval status` shows how to free memory.
 
-  - name: replicas differ, a node is at the address of another, and a node cannot reach a group
+  - name: replicas differ, a sequence is damaged, a node is at the address of another, and a node cannot reach a group
     interval: 15s
     input_series:
       - {series: 'nextval_consistency_problems{job="nextval", instance="db1", kind="replicas_differ"}', values: '0x3 1x60'}
@@ -265,6 +265,7 @@ tests:
       - {series: 'nextval_consistency_problems{job="nextval", instance="db1", kind="wrong_node"}', values: '1x63'}
       - {series: 'nextval_consistency_problems{job="nextval", instance="db2", kind="group_unreachable"}', values: '1x63'}
       - {series: 'nextval_group_has_leader{job="nextval", instance="db1", group="1"}', values: '1x31 0x32'}
+      - {series: 'nextval_damaged_sequences{job="nextval", instance="db1", group="1"}', values: '1x63'}
     promql_expr_test:
       - {eval_time: 45s, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
       - eval_time: 6m
@@ -272,5 +273,6 @@ tests:
         exp_samples:
           - {labels: '{alertname="NextvalDiverged"}', value: 1}
           - {labels: '{alertname="NextvalGroupUnreachable"}', value: 1}
+          - {labels: '{alertname="NextvalSequenceDamaged"}', value: 1}
           - {labels: '{alertname="NextvalWrongNode"}', value: 1}
       - {eval_time: 9m, expr: 'ALERTS{alertname="NextvalGroupUnreachable"}', exp_samples: []}

@@ -95,6 +95,17 @@ groups:
             The node that owns the address counts as down. `nextval status` names both. Either move one of
             the two nodes, or remove the owner if it is gone for good.
 
+      - alert: NextvalSequenceDamaged
+        expr: max by (job) (nextval_damaged_sequences) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: A sequence of {{ $labels.job }} is damaged, and refuses draws
+          description: >-
+            All other sequences keep serving. `nextval status` names the sequence and the statement that
+            repairs it. See "A damaged sequence" in docs/operating.md.
+
       - alert: NextvalManyLeaderChanges
         expr: max by (job, group) (increase(nextval_leader_changes_total[15m])) > 10
         labels:

@@ -15,6 +15,7 @@ package io.nextval.sql;
  * @param keepKeysSeconds how long a key gets the same number again
  * @param accounts whether it is kept who drew which number
  * @param numbering its series, periods and format
+ * @param loading whether a restore or an import is still loading it, so that it refuses draws
  */
 public record SequenceDefinition(
         DataType dataType,
@@ -27,7 +28,8 @@ public record SequenceDefinition(
         boolean ordered,
         long keepKeysSeconds,
         boolean accounts,
-        Numbering numbering) {
+        Numbering numbering,
+        boolean loading) {
 
     /** KEEP KEYS if it is not said: 30 days. */
     public static final long KEEP_KEYS_SECONDS = 30 * 86_400L;
@@ -39,6 +41,34 @@ public record SequenceDefinition(
     /** Why accounts and numbers that come again exclude each other. */
     public static final String ACCOUNTS_WITH_CYCLE =
             "a sequence WITH ACCOUNTS cannot CYCLE: specify NO CYCLE, or WITHOUT ACCOUNTS";
+
+    /** The definition of a sequence that is not being loaded. */
+    public SequenceDefinition(
+            DataType dataType,
+            long start,
+            long increment,
+            long minValue,
+            long maxValue,
+            boolean cycle,
+            long cache,
+            boolean ordered,
+            long keepKeysSeconds,
+            boolean accounts,
+            Numbering numbering) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                false);
+    }
 
     /** A definition without series, periods and format. */
     public SequenceDefinition(

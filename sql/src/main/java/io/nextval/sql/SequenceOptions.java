@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepKeysSeconds KEEP KEYS 'interval'
  * @param accounts WITH ACCOUNTS or WITHOUT ACCOUNTS
  * @param numbering WITH SERIES, PER, TIME ZONE and FORMAT
+ * @param loading LOADING or NO LOADING
  */
 public record SequenceOptions(
         @Nullable DataType dataType,
@@ -28,11 +29,40 @@ public record SequenceOptions(
         @Nullable Boolean ordered,
         @Nullable Long keepKeysSeconds,
         @Nullable Boolean accounts,
-        NumberingOptions numbering) {
+        NumberingOptions numbering,
+        @Nullable Boolean loading) {
 
     /** No option said: the default sequence. */
     public static final SequenceOptions NONE =
             new SequenceOptions(null, null, null, null, null, null, null, null);
+
+    /** Options without LOADING. */
+    public SequenceOptions(
+            @Nullable DataType dataType,
+            @Nullable Long start,
+            @Nullable Long increment,
+            @Nullable Bound minValue,
+            @Nullable Bound maxValue,
+            @Nullable Boolean cycle,
+            @Nullable Long cache,
+            @Nullable Boolean ordered,
+            @Nullable Long keepKeysSeconds,
+            @Nullable Boolean accounts,
+            NumberingOptions numbering) {
+        this(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                null);
+    }
 
     /** Options without series, periods and format. */
     public SequenceOptions(
@@ -127,7 +157,8 @@ public record SequenceOptions(
                                 ? SequenceDefinition.KEEP_KEYS_SECONDS
                                 : keepKeysSeconds,
                         accounts != null && accounts,
-                        numbering.applyTo(Numbering.NONE));
+                        numbering.applyTo(Numbering.NONE),
+                        loading != null && loading);
         if (definition.accounts() && !strict) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CACHE);
         } else if (definition.accounts() && definition.cycle()) {
@@ -138,6 +169,77 @@ public record SequenceOptions(
             throw invalid(problem);
         }
         return definition;
+    }
+
+    /**
+     * All options of a definition that every release has, and the others unless they are defaults.
+     */
+    public static SequenceOptions of(SequenceDefinition d) {
+        boolean keepsOtherwise = d.keepKeysSeconds() != SequenceDefinition.KEEP_KEYS_SECONDS;
+        return new SequenceOptions(
+                d.dataType(),
+                d.start(),
+                d.increment(),
+                new Bound(d.minValue()),
+                new Bound(d.maxValue()),
+                d.cycle(),
+                d.cache(),
+                d.ordered(),
+                keepsOtherwise ? d.keepKeysSeconds() : null,
+                d.accounts() ? true : null,
+                NumberingOptions.of(d.numbering()),
+                d.loading() ? true : null);
+    }
+
+    /** The same options with another CACHE, from which ORDER follows. */
+    public SequenceOptions withCache(long values) {
+        return new SequenceOptions(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                values,
+                null,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading);
+    }
+
+    /** The same options with LOADING or NO LOADING; with neither for null. */
+    public SequenceOptions withLoading(@Nullable Boolean said) {
+        return new SequenceOptions(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                said);
+    }
+
+    /** The same options with another START. */
+    public SequenceOptions withStart(long first) {
+        return new SequenceOptions(
+                dataType,
+                first,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering,
+                loading);
     }
 
     /** Whether an option was said that came after the first release. */

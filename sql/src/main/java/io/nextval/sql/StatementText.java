@@ -221,7 +221,11 @@ public final class StatementText {
         if (options.accounts() != null) {
             text.append(options.accounts() ? " WITH ACCOUNTS" : " WITHOUT ACCOUNTS");
         }
-        return text.append(options.numbering().toSql()).toString();
+        text.append(options.numbering().toSql());
+        if (options.loading() != null) {
+            text.append(options.loading() ? " LOADING" : " NO LOADING");
+        }
+        return text.toString();
     }
 
     private static void bound(

@@ -45,7 +45,8 @@ final class OptionsReader {
         "WITHOUT",
         "PER",
         "TIME",
-        "FORMAT"
+        "FORMAT",
+        "LOADING"
     };
     private static final String ACCOUNTS = "ACCOUNTS";
     private static final String[] NO_WORDS = {"CACHE", "CYCLE", "MAXVALUE", "MINVALUE", "ORDER"};
@@ -72,7 +73,8 @@ final class OptionsReader {
         RESTART,
         OWNED,
         KEEP,
-        ACCOUNTS
+        ACCOUNTS,
+        LOADING
     }
 
     private final Tokens tokens;
@@ -89,6 +91,7 @@ final class OptionsReader {
     private @Nullable Boolean ordered;
     private @Nullable Long keepKeysSeconds;
     private @Nullable Boolean accounts;
+    private @Nullable Boolean loading;
     private AlterSequence.@Nullable Restart restart;
 
     OptionsReader(Tokens tokens, boolean alter) {
@@ -124,7 +127,8 @@ final class OptionsReader {
                 ordered,
                 keepKeysSeconds,
                 accounts,
-                numbering.options());
+                numbering.options(),
+                loading);
     }
 
     /** Returns the RESTART that was read, or null. */
@@ -161,6 +165,12 @@ final class OptionsReader {
         } else if (alter && tokens.accept("RESTART")) {
             once(Option.RESTART, position);
             restart = restartValue();
+        } else if (tokens.accept("LOADING")) {
+            once(Option.LOADING, position);
+            loading = true;
+        } else if (tokens.accept("NO", "LOADING")) {
+            once(Option.LOADING, position);
+            loading = false;
         } else if (tokens.accept("NO")) {
             no(Option.valueOf(tokens.expect(NO_WORDS)), position);
         } else {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 public final class ClusterView {
     private final RaftNode raft;
     private final NodeConfig config;
+    private final UUID clusterId;
     private final String nodeId;
     private final TwoPhaseCommitCoordinator coordinator;
     private final PeerStatusExchange others;
@@ -40,6 +42,7 @@ public final class ClusterView {
     ClusterView(
             RaftNode raft,
             NodeConfig config,
+            UUID clusterId,
             String nodeId,
             TwoPhaseCommitCoordinator coordinator,
             PeerStatusExchange others,
@@ -48,6 +51,7 @@ public final class ClusterView {
         this.others = others;
         this.raft = raft;
         this.config = config;
+        this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.coordinator = coordinator;
         this.readiness = new Readiness(raft.replicas(), raft::diskOverdue);
@@ -211,5 +215,9 @@ public final class ClusterView {
 
     private GroupReplica catalog() {
         return raft.replicas().get(0);
+    }
+
+    public UUID clusterId() {
+        return clusterId;
     }
 }

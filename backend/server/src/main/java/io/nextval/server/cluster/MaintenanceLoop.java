@@ -2,6 +2,7 @@ package io.nextval.server.cluster;
 
 import io.nextval.server.cluster.bootstrap.NodeRegistration;
 import io.nextval.server.cluster.bootstrap.SlotAssigner;
+import io.nextval.server.cluster.consistency.SequenceChecks;
 import io.nextval.server.cluster.directory.SnapshotScheduler;
 import io.nextval.server.cluster.leadership.LeaderBalancer;
 import io.nextval.server.cluster.leadership.PartialPartition;
@@ -38,6 +39,7 @@ final class MaintenanceLoop implements AutoCloseable {
     private final RaftNode raft;
     private final GroupFailureCheck failureCheck;
     private final NodeRegistration registration;
+    private final SequenceChecks checks;
     private final SlotAssigner slots;
     private final PartialPartition partialPartition;
     private final SlowDisk slowDisk;
@@ -63,7 +65,8 @@ final class MaintenanceLoop implements AutoCloseable {
         this.raft = raft;
         this.failureCheck = new GroupFailureCheck(raft, record.id(), removed, fatal);
         this.registration = new NodeRegistration(raft, record, zone, fatal);
-        this.slots = new SlotAssigner(raft);
+        this.checks = new SequenceChecks(raft);
+        this.slots = new SlotAssigner(raft, checks);
         this.partialPartition = new PartialPartition(raft, transferCandidates);
         this.slowDisk = new SlowDisk(raft, transferCandidates);
         this.balancer = new LeaderBalancer(raft, record.id(), transferCandidates);
@@ -91,6 +94,7 @@ final class MaintenanceLoop implements AutoCloseable {
             raft.testFollowersIfOverdue();
             registration.tick();
             slots.tick();
+            checks.tick();
             partialPartition.tick();
             slowDisk.tick();
             balancer.tick();

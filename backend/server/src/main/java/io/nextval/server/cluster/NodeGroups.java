@@ -216,7 +216,8 @@ public final class NodeGroups implements AutoCloseable {
         coordinator = running;
         groupController = new GroupController(opened, belongs, directory, running);
         consistency = new ConsistencyCheck(opened, belongs.peerId(), others);
-        return new ClusterView(opened, config, config.id(), running, others, consistency);
+        return new ClusterView(
+                opened, config, belongs.clusterId(), config.id(), running, others, consistency);
     }
 
     /** Has the cluster let this node in; a node that it refuses leaves nothing behind. */

@@ -45,7 +45,9 @@ public record AlterSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (!options.numbering().isNone()) {
+        if (options.loading() != null) {
+            return Feature.INVARIANTS;
+        } else if (!options.numbering().isNone()) {
             return Feature.STAMPS;
         }
         return options.hasLaterOption() ? Feature.KEYS : Feature.BASE;

@@ -72,6 +72,8 @@ public interface CommandHandler<R> {
 
     R apply(RememberDropsCommand command);
 
+    R apply(CheckSequencesCommand command);
+
     R apply(RemoveNodeCommand command);
 
     R apply(ReserveCommand command);

@@ -49,6 +49,7 @@ public enum CommandTag {
     FREEZE(41, FreezeCommand::read),
     OFFER(42, OfferCommand::read),
     CHUNK(43, ChunkCommand::read),
+    CHECK_SEQUENCES(44, CheckSequencesCommand::read),
     RECORD_NODE(64, RecordNodeCommand::read),
     ASSIGN_SLOTS(65, AssignSlotsCommand::read),
     CREATE_SCHEMA(66, CreateSchemaCommand::read),

@@ -38,7 +38,9 @@ public record CreateSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (!definition.numbering().isNone()) {
+        if (definition.loading()) {
+            return Feature.INVARIANTS;
+        } else if (!definition.numbering().isNone()) {
             return Feature.STAMPS;
         }
         return definition.hasLaterOption() ? Feature.KEYS : Feature.BASE;

@@ -18,7 +18,8 @@ public final class DefinitionCodec {
 
     private static final int ACCOUNTS = 8;
     private static final int NUMBERING = 16;
-    private static final int ALL = CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS | NUMBERING;
+    private static final int LOADING = 32;
+    private static final int ALL = CYCLE | ORDERED | KEEP_KEYS | ACCOUNTS | NUMBERING | LOADING;
 
     private DefinitionCodec() {}
 
@@ -35,7 +36,8 @@ public final class DefinitionCodec {
                         | (definition.ordered() ? ORDERED : 0)
                         | (keepKeys ? KEEP_KEYS : 0)
                         | (definition.accounts() ? ACCOUNTS : 0)
-                        | (definition.numbering().isNone() ? 0 : NUMBERING));
+                        | (definition.numbering().isNone() ? 0 : NUMBERING)
+                        | (definition.loading() ? LOADING : 0));
         if (keepKeys) {
             out.writeUnsigned(definition.keepKeysSeconds());
         }
@@ -73,7 +75,8 @@ public final class DefinitionCodec {
                 (flags & ORDERED) != 0,
                 keepKeys,
                 (flags & ACCOUNTS) != 0,
-                (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in));
+                (flags & NUMBERING) == 0 ? Numbering.NONE : NumberingCodec.read(in),
+                (flags & LOADING) != 0);
     }
 
     /** How long keys are kept. */

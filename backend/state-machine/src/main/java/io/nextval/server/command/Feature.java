@@ -24,7 +24,10 @@ public enum Feature {
     /** Memory budgets. */
     BUDGETS("reads budgets?"),
     /** Log entries with the wall-clock time, and the commands of snapshot versions 9 and 10. */
-    STAMPS("reads stamps?");
+    STAMPS("reads stamps?"),
+
+    /** {@link CheckSequencesCommand} with snapshot version 11, and the option LOADING. */
+    INVARIANTS("reads invariants?");
 
     /** The features that a leader must ask about: all but {@link #BASE}. */
     public static final List<Feature> NEGOTIATED =

@@ -30,7 +30,9 @@ final class OptionsCodec {
     private static final int ACCOUNTS = 1 << 13;
     private static final int ACCOUNTS_ON = 1 << 14;
     private static final int NUMBERING = 1 << 15;
-    private static final int ALL = (1 << 16) - 1;
+    private static final int LOADING = 1 << 16;
+    private static final int LOADING_ON = 1 << 17;
+    private static final int ALL = (1 << 18) - 1;
 
     private OptionsCodec() {}
 
@@ -63,7 +65,8 @@ final class OptionsCodec {
                 | choice(options.ordered(), ORDER, ORDER_ON)
                 | (options.keepKeysSeconds() == null ? 0 : KEEP_KEYS)
                 | choice(options.accounts(), ACCOUNTS, ACCOUNTS_ON)
-                | (options.numbering().isNone() ? 0 : NUMBERING);
+                | (options.numbering().isNone() ? 0 : NUMBERING)
+                | choice(options.loading(), LOADING, LOADING_ON);
     }
 
     private static int bound(@Nullable Bound bound, int said, int value) {
@@ -87,6 +90,7 @@ final class OptionsCodec {
         check(in, flags, CYCLE, CYCLE_ON);
         check(in, flags, ORDER, ORDER_ON);
         check(in, flags, ACCOUNTS, ACCOUNTS_ON);
+        check(in, flags, LOADING, LOADING_ON);
         DataType type = has(flags, TYPE) ? DefinitionCodec.type(in) : null;
         Long start = value(in, flags, START, "start");
         Long increment = value(in, flags, INCREMENT, "increment");
@@ -104,7 +108,8 @@ final class OptionsCodec {
                 has(flags, ORDER) ? has(flags, ORDER_ON) : null,
                 has(flags, KEEP_KEYS) ? DefinitionCodec.keepKeys(in) : null,
                 has(flags, ACCOUNTS) ? has(flags, ACCOUNTS_ON) : null,
-                has(flags, NUMBERING) ? NumberingCodec.readOptions(in) : NumberingOptions.NONE);
+                has(flags, NUMBERING) ? NumberingCodec.readOptions(in) : NumberingOptions.NONE,
+                has(flags, LOADING) ? has(flags, LOADING_ON) : null);
     }
 
     private static void check(ByteReader in, int flags, int said, int value) {

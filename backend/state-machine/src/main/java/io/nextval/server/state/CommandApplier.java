@@ -14,6 +14,7 @@ import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.BeginTaskCommand;
+import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandHandler;
@@ -75,6 +76,7 @@ import io.nextval.server.state.sequences.AccountCommands;
 import io.nextval.server.state.sequences.CounterCommands;
 import io.nextval.server.state.sequences.DatabaseCommands;
 import io.nextval.server.state.sequences.KeyCommands;
+import io.nextval.server.state.sequences.PositionCommands;
 import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.sequences.TaskSteps;
@@ -90,6 +92,7 @@ final class CommandApplier implements CommandHandler<Answer> {
     private final Catalog catalog;
     private final SequenceTable sequences;
     private final SequenceCommands commands;
+    private final PositionCommands positions;
     private final DatabaseCommands databases;
     private final AccountCommands accounts;
     private final KeyCommands keys;
@@ -119,6 +122,7 @@ final class CommandApplier implements CommandHandler<Answer> {
         this.sequences = sequences;
         this.commands = commands;
         this.databases = new DatabaseCommands(sequences, commands);
+        this.positions = new PositionCommands(sequences);
         this.accounts = new AccountCommands(sequences);
         this.keys = new KeyCommands(sequences, commands);
         this.counters = new CounterCommands(sequences);
@@ -147,9 +151,15 @@ final class CommandApplier implements CommandHandler<Answer> {
             stamp(now);
         }
         boolean isCatalog = group == GroupState.CATALOG_GROUP;
-        return command.groupKind() == (isCatalog ? GroupKind.SEQUENCER : GroupKind.CATALOG)
-                ? Refusals.otherKindOfGroup(group, isCatalog)
-                : command.accept(this);
+        if (command.groupKind() == (isCatalog ? GroupKind.SEQUENCER : GroupKind.CATALOG)) {
+            return Refusals.otherKindOfGroup(group, isCatalog);
+        } else if (command.feature() == Feature.INVARIANTS
+                && !isCatalog
+                && (!sequences.damage().enforced() || command instanceof CheckSequencesCommand)) {
+            stamp(now);
+            sequences.damage().checkAll(now);
+        }
+        return command.accept(this);
     }
 
     /** Notes that from here on every replica reads entries with the wall-clock time. */
@@ -209,12 +219,12 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(SetValueCommand command) {
-        return commands.setValue(command, choice, caller, now);
+        return positions.setValue(command, choice, caller, now);
     }
 
     @Override
     public Answer apply(AdvanceCommand command) {
-        return commands.advance(command, choice, caller, now);
+        return positions.advance(command, choice, caller, now);
     }
 
     @Override
@@ -253,12 +263,12 @@ final class CommandApplier implements CommandHandler<Answer> {
 
     @Override
     public Answer apply(AlterCountersCommand command) {
-        return counters.alter(command, caller);
+        return counters.alter(command, caller, now);
     }
 
     @Override
     public Answer apply(AdvanceCountersCommand command) {
-        return counters.advance(command, caller);
+        return counters.advance(command, caller, now);
     }
 
     @Override
@@ -305,6 +315,12 @@ final class CommandApplier implements CommandHandler<Answer> {
     @Override
     public Answer apply(RememberDropsCommand command) {
         sequences.droppedNumbers().remember();
+        return Answers.DONE;
+    }
+
+    /** The first command of its feature has the same effect, so {@link #applyAs} does the work. */
+    @Override
+    public Answer apply(CheckSequencesCommand command) {
         return Answers.DONE;
     }
 

@@ -17,6 +17,7 @@ import io.nextval.server.state.sequences.CounterAccess;
 import io.nextval.server.state.sequences.CounterReads;
 import io.nextval.server.state.sequences.ListedSequences;
 import io.nextval.server.state.sequences.Locks;
+import io.nextval.server.state.sequences.PositionCommands;
 import io.nextval.server.state.sequences.Sequence;
 import io.nextval.server.state.sequences.SequenceCommands;
 import io.nextval.server.state.sequences.SequenceListing;
@@ -74,7 +75,7 @@ public final class GroupState {
     private final Catalog catalog = new Catalog();
     private final Locks locks = new Locks();
     private final SequenceTable sequences;
-    private final SequenceCommands commands;
+
     private final CommandApplier applier;
     private final TaskSteps steps;
     private final ClientTable clients = new ClientTable();
@@ -88,7 +89,7 @@ public final class GroupState {
         this.logTimeMillis = logTimeMillis;
         this.appliedEntries = appliedEntries;
         sequences = new SequenceTable(group, locks);
-        commands = new SequenceCommands(sequences, locks);
+        SequenceCommands commands = new SequenceCommands(sequences, locks);
 
         steps = new TaskSteps(sequences, locks);
         memory = new GroupMemory(catalog, sequences, clients);
@@ -355,20 +356,21 @@ public final class GroupState {
 
     /**
      * Whether the log shows that every replica reads this feature: it has had a command of this
-     * feature or of the newest version. This must stay true while a client may retry such a
-     * command: it would take a refusal for the answer to its first attempt. Any thread.
+     * feature or of a newer one. This must stay true while a client may retry such a command: it
+     * would take a refusal for the answer to its first attempt. Any thread.
      */
     public boolean knows(Feature feature) {
-        // Stamps and budgets came with the newest version, and the budget needs no statement.
-        boolean newest = stamped() || memory.budget().isSet();
+        // Stamps and budgets came with release 0.2.0, and the budget needs no statement.
+        boolean recent = stamped() || memory.budget().isSet();
         return switch (feature) {
             case BASE -> true;
-            case DATABASES -> newest || knowsDatabases();
-            case MEMBERS -> newest || knowsMembers();
-            case KEYS -> newest || knowsKeys();
-            case CREATIONS -> newest || knowsCreations();
-            case REPLICAS -> newest || replicasSetting() == Replicas.EXPLICIT_THREE;
-            case BUDGETS, STAMPS -> newest;
+            case DATABASES -> recent || knowsDatabases();
+            case MEMBERS -> recent || knowsMembers();
+            case KEYS -> recent || knowsKeys();
+            case CREATIONS -> recent || knowsCreations();
+            case REPLICAS -> recent || replicasSetting() == Replicas.EXPLICIT_THREE;
+            case BUDGETS, STAMPS -> recent;
+            case INVARIANTS -> sequences.damage().enforced();
         };
     }
 
@@ -403,7 +405,7 @@ public final class GroupState {
         Sequence sequence = sequences.find(name);
         return sequence == null
                 ? Refusals.unknownRelation(name)
-                : commands.moveOn(sequence, value, called, reason);
+                : new PositionCommands(sequences).moveOn(sequence, value, called, reason);
     }
 
     /** As {@link #moveOn(SequenceName, long, boolean, String)}, for a counter, which may be new. */
@@ -418,7 +420,9 @@ public final class GroupState {
                                         sequence,
                                         counter,
                                         CounterAccess.Use.RECOVER,
-                                        one -> commands.moveOn(one, value, called, reason)));
+                                        one ->
+                                                new PositionCommands(sequences)
+                                                        .moveOn(one, value, called, reason)));
     }
 
     /** Makes the counters that a recovered sequence does not know skip so many more values. */

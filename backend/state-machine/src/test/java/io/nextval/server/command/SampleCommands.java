@@ -52,6 +52,36 @@ final class SampleCommands {
                                 .pack()
                                 .get(0)));
         all.addAll(counters());
+        all.add(new CheckSequencesCommand());
+        all.add(
+                new AlterSequenceCommand(
+                        ticket,
+                        "public",
+                        "bills",
+                        false,
+                        SequenceOptions.NONE.withLoading(false),
+                        false,
+                        null));
+        all.add(
+                new CreateSequenceCommand(
+                        ticket,
+                        "public",
+                        "bills",
+                        new SequenceDefinition(
+                                DataType.BIGINT,
+                                1,
+                                1,
+                                1,
+                                9,
+                                false,
+                                1,
+                                true,
+                                60,
+                                false,
+                                Numbering.NONE,
+                                true),
+                        false,
+                        0));
         all.addAll(transfers());
         return all;
     }

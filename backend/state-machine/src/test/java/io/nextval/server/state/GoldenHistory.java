@@ -121,6 +121,8 @@ public final class GoldenHistory {
         return command.toString()
                 .replace("AsUserCommand[", "As[")
                 .replace("Command[", "[")
+                .replace(", loading=false", "")
+                .replace(", loading=null", "")
                 .replace(", numbering=" + Numbering.NONE, "")
                 .replace(", numbering=" + NumberingOptions.NONE, "")
                 .replace(", keepKeysSeconds=2592000, accounts=false", "")

@@ -136,7 +136,7 @@ final class EarlierPositions {
             SequenceInfo furthest = now;
             for (Seen one : seen) {
                 if (!now.definition().cycle() && isFurther(one.info(), furthest)) {
-                    furthest = at(now, one.info());
+                    furthest = now.at(one.info().lastValue(), one.info().isCalled());
                 }
             }
             return furthest;
@@ -144,23 +144,6 @@ final class EarlierPositions {
 
         List<CounterList> counters() {
             return seen.stream().flatMap(one -> one.counters().stream()).toList();
-        }
-
-        private static SequenceInfo at(SequenceInfo now, SequenceInfo position) {
-            return new SequenceInfo(
-                    now.id(),
-                    now.schema(),
-                    now.name(),
-                    now.definition(),
-                    position.lastValue(),
-                    position.isCalled(),
-                    now.epoch(),
-                    now.comment(),
-                    now.owner(),
-                    now.grants(),
-                    now.drawnLastHour(),
-                    now.drawnLastDay(),
-                    now.sequenceUsage());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -104,6 +106,7 @@ final class RecoveredGroups {
         Map<SequenceName, EarlierPositions.Positions> positions = earlier.byFinalName();
         EarlierPositions.Positions none = new EarlierPositions.Positions();
         for (OfflineGroup group : groups.subList(1, groups.size())) {
+            group.apply(new CheckSequencesCommand());
             List<SequenceInfo> sequences = group.state().sequenceInfos();
             for (SequenceInfo now : sequences) {
                 if (now.counters() == null) {
@@ -121,7 +124,10 @@ final class RecoveredGroups {
                 SequenceName name = list.sequence().fullName();
                 CounterMargin move =
                         new CounterMargin(
-                                list,
+                                Objects.requireNonNull(
+                                        group.state()
+                                                .counters()
+                                                .listRepaired(name, group.state().logTimeMillis())),
                                 positions
                                         .getOrDefault(name, none)
                                         .of(list.sequence(), group.state().group())
@@ -129,6 +135,7 @@ final class RecoveredGroups {
                 move.apply(group, margin, REASON);
                 counterMoves.add(move);
             }
+            reportDamage(group, sequences);
             sequences.forEach(sequence -> positions.remove(sequence.fullName()));
         }
         positions.keySet().forEach(name -> dropped.add(name.qualified()));
@@ -138,13 +145,32 @@ final class RecoveredGroups {
 
     private void advance(
             OfflineGroup group, SequenceInfo now, EarlierPositions.Positions before, long margin) {
-        RecoveryMargin move = RecoveryMargin.of(now, before.furthest(now), margin);
+        RecoveryMargin move =
+                RecoveryMargin.of(now.repaired(), before.furthest(now.repaired()), margin);
         // Not by setval, which would forget the numbers of its keys.
         Answer answer = group.moveOn(now.fullName(), move.to(), REASON);
         if (!(answer instanceof Answer.Granted)) {
             throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
         }
         moves.add(move);
+    }
+
+    /** The margin repairs a damaged sequence, unless that would delete accounts. */
+    private void reportDamage(OfflineGroup group, List<SequenceInfo> before) {
+        group.apply(new CheckSequencesCommand());
+        for (SequenceInfo was : before) {
+            SequenceInfo now = group.state().sequenceInfo(was.id());
+            String name = "sequence " + was.fullName().qualified();
+            if (now != null && now.isDamaged()) {
+                warnings.add(
+                        name
+                                + " is damaged, and refuses draws; nextval status shows how to repair it");
+            } else if (was.isDamaged()) {
+                notes.add(
+                        name
+                                + " was damaged, and now continues after the furthest number that it had reached");
+            }
+        }
     }
 
     /** The state of each group, the catalog first. */
@@ -172,12 +198,12 @@ final class RecoveredGroups {
         return schemas;
     }
 
-    /** What was done about unfinished moves and renames. */
+    /** What was done about unfinished moves and renames, and about damaged sequences. */
     List<String> notes() {
         return notes;
     }
 
-    /** The renames whose result the operator must check. */
+    /** The renames and the damaged sequences that the operator must check. */
     List<String> warnings() {
         return warnings;
     }

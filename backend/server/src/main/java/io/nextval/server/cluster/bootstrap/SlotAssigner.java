@@ -1,5 +1,6 @@
 package io.nextval.server.cluster.bootstrap;
 
+import io.nextval.server.cluster.consistency.SequenceChecks;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.Command;
@@ -21,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class SlotAssigner {
     private final RaftNode raft;
+    private final SequenceChecks checks;
 
-    public SlotAssigner(RaftNode raft) {
+    public SlotAssigner(RaftNode raft, SequenceChecks checks) {
         this.raft = raft;
+        this.checks = checks;
     }
 
     /** Takes the next step in each group that this node leads. */
@@ -39,7 +42,9 @@ public final class SlotAssigner {
             }
             boolean isNew = awaitsSlots(replica.state(), catalog.state().slots());
             rememberDrops(replica, isNew);
-            if (isNew) {
+            if (isNew && !catalog.state().slots().isEmpty()) {
+                // First, so that the group keeps the invariants from its first sequence on.
+                IdempotentCommands.await(checks.checkNew(replica));
                 adoptSlots(replica, catalog.state().slots());
             }
         }

@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.RemoveNodeCommand;
@@ -261,7 +262,9 @@ public final class GroupReplica implements AutoCloseable {
         String leaving = asked instanceof RemoveNodeCommand remove ? remove.node() : "";
         // Learners apply the log too, and one of an older version would reject this value.
         List<RaftPeer> staying =
-                (feature == Feature.REPLICAS ? votersAndLearners() : voters())
+                (feature == Feature.REPLICAS || feature == Feature.INVARIANTS
+                                ? votersAndLearners()
+                                : voters())
                         .stream()
                                 .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
                                 .toList();
@@ -477,6 +480,12 @@ public final class GroupReplica implements AutoCloseable {
         leadingSinceNanos = System.nanoTime();
         stampIfReadable(state());
         proposer.lead(stateTimeMillis);
+        if (group != GroupState.CATALOG_GROUP
+                && nodes.get().size() == 1
+                && state().sequences().damage().wantsCheck()) {
+            // A single node need not ask anybody, so no draw gets ahead of the check.
+            var unused = submit(new CheckSequencesCommand());
+        }
         leaderWaitQueue.releaseAll();
         followIfOvertaken();
     }

@@ -4,6 +4,7 @@ import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
@@ -154,6 +155,7 @@ public final class PeerRequests {
                 || command instanceof AdmitNodeCommand
                 || command instanceof StartNodeCommand
                 || command instanceof BarrierCommand
+                || command instanceof CheckSequencesCommand
                 || isStep(command);
     }
 

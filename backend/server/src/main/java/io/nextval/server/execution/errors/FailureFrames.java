@@ -64,6 +64,7 @@ public final class FailureFrames {
             case CREATIONS -> olderNodes("sequences cannot be created in one batch");
             case REPLICAS -> olderNodes("REPLICAS cannot be set to 3");
             case STAMPS -> olderNodes("this statement cannot run");
+            case INVARIANTS -> olderNodes("a sequence cannot be marked as LOADING");
             case BUDGETS -> olderNodes("a memory budget cannot be set");
         };
     }

@@ -124,7 +124,7 @@ final class CounterParts {
                         name,
                         (state, sequence) -> {
                             CounterList list =
-                                    state.counters().list(sequence, state.logTimeMillis());
+                                    state.counters().listRepaired(sequence, state.logTimeMillis());
                             return list == null ? null : page(list, from, show.withAccounts());
                         });
         return found.thenApplyAsync(

@@ -52,6 +52,7 @@ record CreateSequenceBatch(List<CreateSequence> statements) {
             Reading reading = Parser.read(sql);
             return reading.statement() instanceof CreateSequence create
                             && create.options().numbering().isNone()
+                            && create.options().loading() == null
                             && reading.folded() == null
                             && reading.notices().isEmpty()
                     ? create

@@ -43,6 +43,9 @@ public final class ClusterStatusCollector implements AutoCloseable {
 
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
+    /** How many damaged sequences of a group are problems of their own. */
+    private static final int DAMAGED_NAMED_MAX = 20;
+
     private final ClusterView view;
     private final ActivityRecorder activityRecorder;
     private final LocalStatusCollector self;
@@ -156,11 +159,11 @@ public final class ClusterStatusCollector implements AutoCloseable {
                 nodes,
                 groups,
                 seconds,
-                withMemory(HealthChecks.of(nodes, groups, Instant.now())),
+                withState(HealthChecks.of(nodes, groups, Instant.now())),
                 moves);
     }
 
-    private List<Problem> withMemory(List<Problem> others) {
+    private List<Problem> withState(List<Problem> others) {
         List<Problem> all = new ArrayList<>(others);
         MemoryReport memory = view.memory();
         for (MemoryReport.Limit limit : memory.near()) {
@@ -170,7 +173,18 @@ public final class ClusterStatusCollector implements AutoCloseable {
                             "cluster",
                             memory.warning(limit),
                             limit.advice(),
-                            memory.largest(limit)));
+                            memory.largest(limit),
+                            null));
+        }
+        for (GroupReplica replica : view.replicas()) {
+            if (replica.state().sequences().damage().count() > 0) {
+                replica.lastKnown(
+                                state ->
+                                        state.sequences()
+                                                .damage()
+                                                .list(DAMAGED_NAMED_MAX, state.logTimeMillis()))
+                        .forEach(damaged -> all.add(Problem.of(damaged, replica.group())));
+            }
         }
         return all;
     }

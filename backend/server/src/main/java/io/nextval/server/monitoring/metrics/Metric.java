@@ -73,6 +73,8 @@ enum Metric {
     SNAPSHOT_PAUSE_SECONDS(
             Type.GAUGE, "group", "Time for which the last snapshot blocked the log."),
     SEQUENCES(Type.GAUGE, "group", "Sequences in the group."),
+    DAMAGED_SEQUENCES(
+            Type.GAUGE, "group", "Sequences in the group that are damaged, and refuse draws."),
     CLIENTS(Type.GAUGE, "group", "Client sessions registered with the group."),
     ANSWERS_KEPT(
             Type.GAUGE, "group", "Results kept in the deduplication table for retried requests."),

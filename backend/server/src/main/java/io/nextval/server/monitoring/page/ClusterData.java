@@ -91,7 +91,8 @@ final class ClusterData {
     private static void problem(JsonGenerator json, Problem problem, Actor actor)
             throws IOException {
         json.writeStringField("text", problem.textFor(info -> SequenceData.mayRead(actor, info)));
-        json.writeStringField("advice", problem.advice());
+        json.writeStringField(
+                "advice", problem.adviceFor(info -> SequenceData.mayRead(actor, info)));
     }
 
     private static void nearEnd(JsonGenerator json, SequenceInfo info) throws IOException {

@@ -12,12 +12,13 @@ import java.util.List;
  * @param schemas the users' schemas, by name
  * @param users the users, by name
  */
-public record CatalogState(List<SchemaInfo> schemas, List<UserInfo> users, MoveProgress moves) {
+public record CatalogState(
+        List<SchemaInfo> schemas, List<UserInfo> users, MoveProgress moves, String clusterId) {
     public static final CatalogState EMPTY = new CatalogState(List.of(), List.of());
 
     /** That of a cluster without a slot map. */
     public CatalogState(List<SchemaInfo> schemas, List<UserInfo> users) {
-        this(schemas, users, MoveProgress.NONE);
+        this(schemas, users, MoveProgress.NONE, "");
     }
 
     /**

@@ -158,7 +158,12 @@ public final class ClusterSource implements QuerySource {
     @Override
     public CompletableFuture<CatalogState> catalogState() {
         Function<GroupState, CatalogState> reader =
-                state -> new CatalogState(state.schemas(), state.users(), MoveProgress.of(state));
+                state ->
+                        new CatalogState(
+                                state.schemas(),
+                                state.users(),
+                                MoveProgress.of(state),
+                                view.clusterId().toString());
         return orLocal(
                 catalog().read(reader),
                 () -> catalog().leader().isEmpty() ? List.of(GroupState.CATALOG_GROUP) : List.of(),

@@ -101,7 +101,8 @@ public enum CatalogView {
                     + " drawn_last_hour int8, drawn_last_day int8, seconds_left_by_hour_rate int8,"
                     + " seconds_left_by_day_rate int8, ends_in text, keep_keys text,"
                     + " with_series bool, per text, starting_month int4, time_zone text,"
-                    + " format text, closed_before date, new_counters_skip int8, counters int8"),
+                    + " format text, closed_before date, new_counters_skip int8, counters int8,"
+                    + " status text"),
     NUMBERS(
             "nextval",
             Fill.NUMBERS,
@@ -155,7 +156,7 @@ public enum CatalogView {
             "nextval",
             Fill.ALL,
             "schema text, name text, create_statement text, more_statements text,"
-                    + " last_value int8, is_called bool"),
+                    + " last_value int8, is_called bool, has_keys bool, damaged bool"),
     PG_RANGE("pg_catalog", Fill.HINTS, PgColumns.RANGE),
     PG_POLICY("pg_catalog", Fill.HINTS, PgColumns.POLICY),
     SERIES(

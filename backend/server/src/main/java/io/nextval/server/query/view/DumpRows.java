@@ -10,9 +10,7 @@ import io.nextval.server.state.view.Grant;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.UserInfo;
-import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.StatementText;
@@ -74,8 +72,10 @@ public final class DumpRows {
         return view == CatalogView.DUMP_SEQUENCES
                 ? run.data().sequences().stream().map(rows::sequence)
                 : Stream.concat(
-                        catalog.users().stream().map(DumpRows::user),
-                        catalog.schemas().stream().map(rows::schema));
+                        Stream.<@Nullable Object[]>of(row("cluster", catalog.clusterId(), "", "")),
+                        Stream.concat(
+                                catalog.users().stream().map(DumpRows::user),
+                                catalog.schemas().stream().map(rows::schema)));
     }
 
     private static @Nullable Object[] user(UserInfo user) {
@@ -109,7 +109,7 @@ public final class DumpRows {
     }
 
     private @Nullable Object[] sequence(SequenceRow row) {
-        SequenceInfo info = row.info();
+        SequenceInfo info = row.info().repaired();
         QualifiedName name = new QualifiedName(info.schema(), info.name());
         List<Statement> more = new ArrayList<>();
         List<Grant> grants = new ArrayList<>(info.grants());
@@ -143,8 +143,10 @@ public final class DumpRows {
                 info.name(),
                 createStatement(row),
                 text(more),
-                row.lastValue(),
-                row.isCalled());
+                info.lastValue(),
+                info.isCalled(),
+                info.sequenceUsage().keys() > 0,
+                info.isDamaged());
     }
 
     /**
@@ -152,24 +154,11 @@ public final class DumpRows {
      * version has, and of others those that are no defaults.
      */
     public static String createStatement(SequenceRow row) {
-        SequenceDefinition d = row.definition();
-        boolean keepsOtherwise = d.keepKeysSeconds() != SequenceDefinition.KEEP_KEYS_SECONDS;
         return StatementText.of(
                 new CreateSequence(
                         new QualifiedName(row.schema(), row.name()),
                         false,
-                        new SequenceOptions(
-                                d.dataType(),
-                                d.start(),
-                                d.increment(),
-                                new SequenceOptions.Bound(d.minValue()),
-                                new SequenceOptions.Bound(d.maxValue()),
-                                d.cycle(),
-                                d.cache(),
-                                d.ordered(),
-                                keepsOtherwise ? d.keepKeysSeconds() : null,
-                                d.accounts() ? true : null,
-                                NumberingOptions.of(d.numbering()))));
+                        SequenceOptions.of(row.definition())));
     }
 
     /** Grants the same to all who have the same, in as few statements as have place for them. */

@@ -55,6 +55,7 @@ final class SequenceColumns {
             case 14 -> d.maxValue();
             case 15 -> d.cycle();
             case 16 -> s.info().comment();
+            case 32 -> s.info().isDamaged() ? "damaged" : d.loading() ? "loading" : "ready";
             case 24, 25, 26, 27, 28, 29, 30 ->
                     ofNumbering(column, d.numbering(), s.info().counters());
             default -> CatalogRows.mayRead(s, run) ? ofUse(column, s) : null;

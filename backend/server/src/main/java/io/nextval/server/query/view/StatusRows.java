@@ -40,7 +40,11 @@ final class StatusRows {
 
     private static @Nullable Object[] problem(Problem problem, Actor actor) {
         String text = problem.textFor(actor::mayMonitor);
-        return row(problem.kind().label(), problem.subject(), text, problem.advice());
+        return row(
+                problem.kind().label(),
+                problem.subject(),
+                text,
+                problem.adviceFor(actor::mayMonitor));
     }
 
     static @Nullable Object[] event(Event event) {

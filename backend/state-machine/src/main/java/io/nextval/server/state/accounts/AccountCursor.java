@@ -30,7 +30,11 @@ final class AccountCursor implements Iterator<Account> {
         this.last = last;
         this.openOnly = openOnly;
         this.step = back ? -1 : 1;
-        page = (back ? accounts.pageOf(last) : Math.max(0, accounts.pageOf(first))) - step;
+        // A reader of all accounts must not depend on their order: they may be damaged.
+        boolean all = first == (accounts.downwards() ? Long.MAX_VALUE : Long.MIN_VALUE);
+        page =
+                (back ? accounts.pageOf(last) : all ? 0 : Math.max(0, accounts.pageOf(first)))
+                        - step;
         next = find();
     }
 

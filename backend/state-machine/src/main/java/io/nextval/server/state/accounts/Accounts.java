@@ -1,5 +1,6 @@
 package io.nextval.server.state.accounts;
 
+import io.nextval.server.command.AccountEntry;
 import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.Grid;
 import io.nextval.server.state.memory.HeapBytes;
@@ -64,6 +65,9 @@ public final class Accounts implements AccountList {
     /** The latest time of a draw while {@link #inTimeOrder} holds, else -1. Not replicated. */
     private long latestMillis;
 
+    /** False while the accounts are known to be in order. Not replicated. */
+    private boolean orderInDoubt;
+
     /**
      * @param downwards whether the numbers fall
      */
@@ -83,6 +87,7 @@ public final class Accounts implements AccountList {
         copy.bytes = bytes;
         copy.open = open;
         copy.latestMillis = latestMillis;
+        copy.orderInDoubt = orderInDoubt;
         return copy;
     }
 
@@ -180,6 +185,7 @@ public final class Accounts implements AccountList {
             @Nullable String key,
             int day,
             AccountBook book) {
+        orderInDoubt |= !isNew(first);
         long number = first;
         AccountPage page = null;
         for (long i = 0; i < drawn; i++) {
@@ -226,6 +232,7 @@ public final class Accounts implements AccountList {
 
     /** Adds a page of a snapshot. */
     void restored(Account[] accounts, byte[] packed, AccountBook book) {
+        orderInDoubt |= !inOrder(last(), Arrays.asList(accounts));
         AccountPage page = new AccountPage(owner, accounts, packed);
         if (firstOpen == pageCount && page.open() == 0) {
             firstOpen++;
@@ -280,6 +287,47 @@ public final class Accounts implements AccountList {
     public boolean goOn(long value, boolean called) {
         Long last = last();
         return isNew(value) || (called && last != null && last == value);
+    }
+
+    /**
+     * Whether each account comes after the one before it. Unpacks all pages if that is in doubt.
+     */
+    public boolean isOrdered() {
+        return !orderInDoubt || inOrder(forgotten, stored());
+    }
+
+    private boolean inOrder(@Nullable Long after, Iterable<Account> accounts) {
+        Long previous = after;
+        for (Account account : accounts) {
+            Account.Span span = account.span();
+            if ((previous != null && !before(previous, account.number()))
+                    || (span != null
+                            && !AccountEntry.isRange(account.number(), span.last(), span.step()))) {
+                return false;
+            }
+            previous = account.last();
+        }
+        return true;
+    }
+
+    /** The furthest number that has or had an account, in whatever order they are. There is one. */
+    public long furthest() {
+        long furthest = Objects.requireNonNull(forgotten != null ? forgotten : last());
+        for (Account account : stored()) {
+            furthest = before(furthest, account.last()) ? account.last() : furthest;
+        }
+        return furthest;
+    }
+
+    /** All accounts as they are stored, whether or not that is in order. */
+    Iterable<Account> stored() {
+        return () ->
+                new AccountCursor(
+                        this,
+                        downwards ? Long.MAX_VALUE : Long.MIN_VALUE,
+                        downwards ? Long.MIN_VALUE : Long.MAX_VALUE,
+                        false,
+                        false);
     }
 
     /** The page in which the number is if it is anywhere; -1 if it comes before all. */
@@ -390,6 +438,7 @@ public final class Accounts implements AccountList {
     public void put(Account account, AccountBook book) {
         long number = account.number();
         Account there = find(number, book);
+        orderInDoubt |= account.span() != null && !isNew(number);
         if (there == null && isNew(number)) {
             noteTime(account.drawnMillis());
         } else if (there == null || there.drawnMillis() != account.drawnMillis()) {

@@ -1,6 +1,5 @@
 package io.nextval.server.state.accounts;
 
-import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.state.StateLimits;
@@ -85,14 +84,13 @@ public final class AccountsCodec {
         accounts.addRestoredUsers(names, book);
     }
 
+    /** Their order is one of the invariants, which a damaged sequence may break. */
     private static void check(ByteReader in, Account[] page, Accounts accounts, boolean dated) {
-        Long before = accounts.last();
+
         for (Account account : page) {
             long number = account.number();
             Account.Span span = account.span();
-            in.require(
-                    before == null || accounts.before(before, number),
-                    "account of " + number + " is out of order,");
+
             in.require(
                     Batch.isWallTime(account.drawnMillis())
                             && Batch.isWallTime(account.endedMillis())
@@ -102,11 +100,9 @@ public final class AccountsCodec {
                             && !"".equals(account.key())
                             && (span == null
                                     || (dated
-                                            && span.step() < 0 == accounts.downwards()
-                                            && AccountEntry.isRange(
-                                                    number, span.last(), span.step()))),
+                                            && span.step() != 0
+                                            && span.step() < 0 == accounts.downwards())),
                     "account of " + number + " is impossible,");
-            before = account.last();
         }
     }
 }

@@ -82,21 +82,6 @@ public final class FurthestCounters {
     }
 
     private static SequenceInfo at(SequenceInfo s, @Nullable CounterInfo counter) {
-        return counter == null
-                ? s
-                : new SequenceInfo(
-                        s.id(),
-                        s.schema(),
-                        s.name(),
-                        s.definition(),
-                        counter.lastValue(),
-                        counter.isCalled(),
-                        s.epoch(),
-                        s.comment(),
-                        s.owner(),
-                        s.grants(),
-                        s.drawnLastHour(),
-                        s.drawnLastDay(),
-                        s.sequenceUsage());
+        return counter == null ? s : s.at(counter.lastValue(), counter.isCalled());
     }
 }

@@ -86,7 +86,8 @@ public final class Keys {
         return tag(id.high(), id.low());
     }
 
-    private long tag(long high, long low) {
+    /** The tag of the entry with this id. */
+    public long tag(long high, long low) {
         KeyTable.Kept kept = tags.size() == 0 ? null : tags.find(new KeyId(high, low));
         return kept == null ? NO_TAG : kept.value();
     }

@@ -1,6 +1,7 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AccountBatch;
+import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * What sequences that keep accounts are told of their numbers: whoever may draw them may say what
@@ -106,7 +108,8 @@ public final class AccountCommands {
         } else if (!sequence.definition().accounts()) {
             return Refusals.noAccounts(name);
         }
-        return table.counterAccess().run(sequence, choice, Use.END, one -> end(one, command));
+        return table.counterAccess()
+                .run(sequence, choice, Use.END, ordered(one -> end(one, command)));
     }
 
     private Answer end(Sequence sequence, EndNumbersCommand command) {
@@ -213,7 +216,7 @@ public final class AccountCommands {
             return Refusals.noAccounts(name);
         }
         return table.counterAccess()
-                .run(sequence, choice, Use.FORGET, one -> forget(one, command.upTo()));
+                .run(sequence, choice, Use.FORGET, ordered(one -> forget(one, command.upTo())));
     }
 
     private Answer forget(Sequence sequence, long upTo) {
@@ -247,11 +250,26 @@ public final class AccountCommands {
             return CounterRefusals.invalid(
                     "the accounts of " + CounterRefusals.shown(sequence) + " require a date", "");
         }
+        boolean backup =
+                table.damage().enforced()
+                        && batch.entries().stream()
+                                .noneMatch(entry -> entry.kind() == AccountEntry.Kind.STORED);
         return table.counterAccess()
                 .run(
                         sequence,
                         counter,
-                        batch.checkOnly() ? Use.CHECK : Use.RESTORE,
-                        one -> new AccountRestore(table, one, nowMillis).add(batch));
+                        batch.checkOnly() ? Use.CHECK : backup ? Use.LOAD : Use.RESTORE,
+                        ordered(
+                                one ->
+                                        new AccountRestore(table, one, backup, nowMillis)
+                                                .add(batch)));
+    }
+
+    /** Runs a command unless the accounts are out of order. */
+    private static Function<Sequence, Answer> ordered(Function<Sequence, Answer> command) {
+        return sequence -> {
+            Answer refusal = Damage.refusalOfAccounts(sequence);
+            return refusal != null ? refusal : command.apply(sequence);
+        };
     }
 }

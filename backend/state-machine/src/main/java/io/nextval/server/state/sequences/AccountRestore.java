@@ -43,6 +43,12 @@ final class AccountRestore {
     private final long nowMillis;
     private final Conflicts conflicts;
 
+    /**
+     * Whether the position follows the accounts. That of a closed period may, because it issues no
+     * numbers; it must, because CLOSE BEFORE has freed the counter if its accounts were missing.
+     */
+    private final boolean positionFollows;
+
     private final List<Account> planned = new ArrayList<>();
 
     /** The number of a key, and its tag, see {@link CounterKeys}. */
@@ -54,7 +60,9 @@ final class AccountRestore {
     private @Nullable Long forgotten;
     private long bytes;
 
-    AccountRestore(SequenceTable table, Sequence sequence, long nowMillis) {
+    AccountRestore(SequenceTable table, Sequence sequence, boolean backup, long nowMillis) {
+        Selection counter = sequence.selection();
+        this.positionFollows = backup && counter != null && counter.isPeriodClosed();
         this.table = table;
         this.sequence = sequence;
         this.accounts = Objects.requireNonNull(sequence.accounts());
@@ -110,6 +118,7 @@ final class AccountRestore {
         } else if (entry.kind() == Kind.MARGIN) {
             planMargin(entry);
         } else if (!sequence.isBehind(entry.last())
+                && !canFollow(entry.last())
                 && (entry.kind() == Kind.STORED || !checkOnly)) {
             conflicts.add("number " + entry.last() + " has been neither issued nor skipped");
         } else if (entry.kind() == Kind.FORGOTTEN) {
@@ -121,6 +130,12 @@ final class AccountRestore {
         } else if (!accounts.isForgotten(entry.number())) {
             planRestored(restored(entry));
         }
+    }
+
+    private boolean canFollow(long number) {
+        return positionFollows
+                && number >= sequence.definition().minValue()
+                && number <= sequence.definition().maxValue();
     }
 
     private boolean isOfThisPeriod(int day) {
@@ -340,6 +355,10 @@ final class AccountRestore {
         planned.forEach(account -> accounts.put(account, book));
         if (forgotten != null) {
             accounts.restoreForgotten(forgotten);
+        }
+        Long last = accounts.last();
+        if (positionFollows && last != null && !sequence.isBehind(last)) {
+            sequence.set(last, true);
         }
         newKeys.forEach(
                 (hash, key) ->

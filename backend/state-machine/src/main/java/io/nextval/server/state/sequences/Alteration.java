@@ -77,7 +77,8 @@ record Alteration(
                         ? now.keepKeysSeconds()
                         : options.keepKeysSeconds(),
                 options.accounts() == null ? now.accounts() : options.accounts(),
-                options.numbering().applyTo(now.numbering()));
+                options.numbering().applyTo(now.numbering()),
+                options.loading() == null ? now.loading() : options.loading());
     }
 
     private static boolean ordered(SequenceDefinition now, @Nullable Boolean said, long cache) {

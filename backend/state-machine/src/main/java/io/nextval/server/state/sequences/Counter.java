@@ -44,7 +44,7 @@ record Counter(
 
     /** Whether the counter has passed a number. */
     boolean isBehind(long number, long increment) {
-        return number == lastValue ? isCalled : number < lastValue == increment > 0;
+        return Invariants.hasPassed(lastValue, isCalled, increment, number);
     }
 
     /** What the counter takes of the memory budget, without the content of its accounts. */

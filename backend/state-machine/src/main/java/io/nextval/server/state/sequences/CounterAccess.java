@@ -8,7 +8,6 @@ import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
-import io.nextval.server.state.view.Account;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 
@@ -43,6 +42,8 @@ public final class CounterAccess {
         FORGET,
         /** Adds the accounts of a backup or an application; quotas do not apply. */
         RESTORE,
+        /** Like {@link #RESTORE} for a backup, whose accounts bring a closed counter back. */
+        LOAD,
         /** Looks for conflicts with such accounts, and creates nothing. */
         CHECK,
         /** Like {@link #SET}, for a caller that has checked the room, or needs none. */
@@ -79,7 +80,10 @@ public final class CounterAccess {
         }
         long countBefore = accounts == null ? 0 : accounts.count();
         long bytesBefore = accounts == null ? 0 : accounts.heapBytes();
-        boolean skips = stored == null && skipsMargin(counters, use);
+        boolean skips =
+                stored == null
+                        && skipsMargin(counters, use)
+                        && !(use == Use.LOAD && selection.isPeriodClosed());
         if (skips) {
             skipMargin(counter, counters.skip());
         }
@@ -99,9 +103,11 @@ public final class CounterAccess {
     private static boolean isClosed(Selection selection, Use use, boolean exists) {
         return switch (use) {
             case DRAW -> selection.day() < selection.counters().closedBefore();
-            case ADVANCE, SET -> selection.isPeriodClosed();
+            case ADVANCE, SET ->
+                    selection.isPeriodClosed()
+                            && Damage.of(selection.whole(), selection.key()) == null;
             case END, RESTORE, RECOVER -> !exists && selection.isPeriodClosed();
-            case FORGET, CHECK -> false;
+            case FORGET, LOAD, CHECK -> false;
         };
     }
 
@@ -119,7 +125,7 @@ public final class CounterAccess {
 
         long bytes = Counter.heapBytes(selection.series(), whole.definition().accounts());
         return creates(selection.counters(), use) && use != Use.RECOVER
-                ? noRoom(whole, 1, bytes, use != Use.RESTORE)
+                ? noRoom(whole, 1, bytes, use != Use.RESTORE && use != Use.LOAD)
                 : null;
     }
 
@@ -148,15 +154,13 @@ public final class CounterAccess {
 
     private void skipMargin(Sequence counter, long skip) {
         long last = endOfMargin(counter.definition(), skip);
-        Account range = Skips.range(table, counter, last, true, MARGIN);
-        if (range != null) {
-            Objects.requireNonNull(counter.accounts()).put(range, table.accountBook());
-        }
+        Skips.put(table, counter, last, true, MARGIN);
         counter.set(last, true);
     }
 
-    private static Answer warned(Answer answer, Selection selection) {
-        return answer instanceof Answer.Granted granted && granted.count() == 1
+    private Answer warned(Answer answer, Selection selection) {
+        return answer instanceof Answer.Granted granted
+                        && (granted.count() == 1 || table.damage().enforced())
                 ? new Answer.Warned(
                         granted,
                         new NoticeText(

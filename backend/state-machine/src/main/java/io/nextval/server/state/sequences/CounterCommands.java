@@ -11,7 +11,6 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
 import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
-import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
@@ -19,7 +18,6 @@ import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +38,7 @@ public final class CounterCommands {
         this.table = table;
     }
 
-    public Answer alter(AlterCountersCommand command, Caller caller) {
+    public Answer alter(AlterCountersCommand command, Caller caller, long nowMillis) {
         long value = command.value();
         return asOwner(
                 command,
@@ -49,7 +47,9 @@ public final class CounterCommands {
                     Counters counters = Objects.requireNonNull(sequence.counters());
                     switch (command.setting()) {
                         case CLOSE_BEFORE -> {
-                            return close(sequence, counters, (int) value);
+                            Answer answer = close(sequence, counters, (int) value);
+                            table.damage().recheck(sequence, nowMillis);
+                            return answer;
                         }
                         case NEW_COUNTERS_SKIP -> counters.setSkip(value);
                         case QUOTA -> {
@@ -105,7 +105,7 @@ public final class CounterCommands {
     }
 
     /** Answers how many counters were created or moved. */
-    public Answer advance(AdvanceCountersCommand command, Caller caller) {
+    public Answer advance(AdvanceCountersCommand command, Caller caller, long nowMillis) {
         return asOwner(
                 command,
                 caller,
@@ -118,8 +118,7 @@ public final class CounterCommands {
                     for (AdvanceCounters.Position position : command.positions()) {
                         CounterChoice choice = AdvanceCountersCommand.choice(position);
                         Counter stored = Selection.of(sequence, choice).counter();
-                        if (stored == null
-                                || isAhead(position, stored, sequence.definition().increment())) {
+                        if (stored == null || isAhead(position, stored, sequence)) {
                             Answer unused =
                                     table.counterAccess()
                                             .run(
@@ -130,6 +129,7 @@ public final class CounterCommands {
                             moved++;
                         }
                     }
+                    table.damage().recheck(sequence, nowMillis);
                     return new Answer.Created(moved);
                 });
     }
@@ -153,7 +153,10 @@ public final class CounterCommands {
             }
             Selection selection = Selection.of(sequence, choice);
             Counter stored = selection.counter();
-            if (position.value() < definition.minValue()
+            refusal = refusalOfDamaged(selection.asSequence(stored), position);
+            if (refusal != null) {
+                return refusal;
+            } else if (position.value() < definition.minValue()
                     || position.value() > definition.maxValue()) {
                 Answer.Rejected bounds =
                         SequenceRefusals.outOfBounds(
@@ -164,12 +167,11 @@ public final class CounterCommands {
                         selection,
                         Refusals.rejected(bounds.sqlState(), bounds.message(), "", hint));
             } else if (selection.isPeriodClosed()
-                    && (stored == null || isAhead(position, stored, definition.increment()))) {
+                    && (stored == null || isAhead(position, stored, sequence))) {
                 return CounterRefusals.closed(selection);
             } else if (stored != null) {
                 bytes +=
-                        stored.accounts() != null
-                                        && isAhead(position, stored, definition.increment())
+                        stored.accounts() != null && isAhead(position, stored, sequence)
                                 ? RANGE_BYTES
                                 : 0;
             } else if (created.add(
@@ -181,28 +183,39 @@ public final class CounterCommands {
         return table.counterAccess().noRoom(sequence, created.size(), bytes, !caller.unchecked());
     }
 
-    /** Whether the counter would issue a number that the position has passed. */
-    private static boolean isAhead(
-            AdvanceCounters.Position position, Counter stored, long increment) {
-        BigInteger step = BigInteger.valueOf(increment);
-        BigInteger then =
-                BigInteger.valueOf(position.value())
-                        .add(position.called() ? step : BigInteger.ZERO);
-        BigInteger now =
-                BigInteger.valueOf(stored.lastValue())
-                        .add(stored.isCalled() ? step : BigInteger.ZERO);
-        return then.compareTo(now) == Long.signum(increment);
+    /** This statement has no warnings, so it repairs only what needs no account to be deleted. */
+    private static @Nullable Answer refusalOfDamaged(
+            Sequence counter, AdvanceCounters.Position to) {
+        Answer refusal = Damage.refusalOfAccounts(counter);
+        return refusal != null ? refusal : Damage.refusalToMove(counter, to.value(), to.called());
+    }
+
+    /** Whether the counter moves to the position. */
+    private boolean isAhead(AdvanceCounters.Position to, Counter stored, Sequence sequence) {
+        long increment = sequence.definition().increment();
+        if (table.damage().enforced()) {
+            return Invariants.isForward(
+                            stored.lastValue(),
+                            stored.isCalled(),
+                            to.value(),
+                            to.called(),
+                            increment)
+                    || (Damage.of(sequence, stored.key()) != null
+                            && !stored.isBehind(to.value(), increment));
+        }
+        // Release 0.2.0 compared only the next values, and so could put the last value back.
+        return Invariants.next(to.value(), to.called(), increment)
+                        .compareTo(
+                                Invariants.next(stored.lastValue(), stored.isCalled(), increment))
+                == Long.signum(increment);
     }
 
     /** Before a counter's first account, a move only chooses its start, as setval does. */
     private Answer move(Sequence counter, AdvanceCounters.Position position) {
+        table.damage().repair(counter);
         Accounts accounts = counter.accounts();
-        Account range =
-                accounts == null || accounts.last() == null
-                        ? null
-                        : Skips.range(table, counter, position.value(), position.called(), REASON);
-        if (accounts != null && range != null) {
-            accounts.put(range, table.accountBook());
+        if (accounts != null && accounts.last() != null) {
+            Skips.put(table, counter, position.value(), position.called(), REASON);
         }
         return counter.set(position.value(), position.called());
     }

@@ -27,7 +27,7 @@ public final class CounterReads implements CounterReader {
         if (refusal != null) {
             return refusal;
         } else if (sequence.counters() == null) {
-            return Codes.of(sequence.previewNext(), sequence, "", Days.NONE);
+            return Codes.of(preview(sequence), sequence, "", Days.NONE);
         }
         Selection selection = Selection.of(sequence, choice);
         if (selection.day() < selection.counters().closedBefore()) {
@@ -39,7 +39,12 @@ public final class CounterReads implements CounterReader {
         if (stored == null && skip > 0) {
             counter.set(CounterAccess.endOfMargin(sequence.definition(), skip), true);
         }
-        return Codes.of(counter.previewNext(), sequence, selection.series(), selection.day());
+        return Codes.of(preview(counter), sequence, selection.series(), selection.day());
+    }
+
+    private static Answer preview(Sequence sequence) {
+        Answer refusal = Damage.refusalToDraw(sequence);
+        return refusal != null ? refusal : sequence.previewNext();
     }
 
     @Override
@@ -61,11 +66,11 @@ public final class CounterReads implements CounterReader {
     }
 
     @Override
-    public @Nullable CounterList list(SequenceName name, long nowMillis) {
+    public @Nullable CounterList listRepaired(SequenceName name, long nowMillis) {
         Sequence sequence = table.look(name);
         Counters counters = sequence == null ? null : sequence.counters();
         return sequence == null || counters == null
                 ? null
-                : new ListedSequences.ListedCounters(sequence.info(nowMillis), counters);
+                : new RepairedCounters(sequence.info(nowMillis), counters);
     }
 }

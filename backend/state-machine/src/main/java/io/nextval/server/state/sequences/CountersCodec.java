@@ -72,16 +72,14 @@ public final class CountersCodec {
             in.require(
                     key > keyBefore || (key == keyBefore && series.compareTo(seriesBefore) > 0),
                     "a counter out of order,");
-            in.require(isPossible(definition, series, period, lastValue), "an impossible counter,");
+            in.require(isPossible(definition, series, period), "an impossible counter,");
             Accounts accounts = null;
             if (in.readBoolean("has accounts")) {
                 accounts =
                         AccountsCodec.read(
                                 in, version, definition.increment() < 0, table.accountBook());
                 in.require(
-                        definition.accounts()
-                                && accounts.last() != null
-                                && accounts.goOn(lastValue, isCalled),
+                        definition.accounts() && accounts.last() != null,
                         "impossible accounts of a counter,");
             }
             counters.put(key, series, lastValue, isCalled, accounts);
@@ -92,14 +90,11 @@ public final class CountersCodec {
         table.memory().countCounters(counters.heapBytes());
     }
 
-    private static boolean isPossible(
-            SequenceDefinition definition, String series, int period, long lastValue) {
+    private static boolean isPossible(SequenceDefinition definition, String series, int period) {
         Numbering numbering = definition.numbering();
         return (numbering.series() ? Numbering.problemOfSeries(series) == null : series.isEmpty())
                 && (period == Days.NONE
                         ? numbering.per() == Numbering.Per.NONE
-                        : numbering.periodStart(period) == period)
-                && lastValue >= definition.minValue()
-                && lastValue <= definition.maxValue();
+                        : numbering.periodStart(period) == period);
     }
 }

@@ -48,7 +48,7 @@ final class Creations {
                     && table.hasIdsLeft(slot(name))
                     && DefinitionCheck.problemOf(definition) == null
                     && (!definition.ordered() || definition.cache() <= 1)
-                    && table.droppedNumbers().notice(name, definition) == null) {
+                    && table.droppedNumbers().notice(name, definition, false) == null) {
                 free.add(sequence.target());
                 bytes += more;
                 held = Math.max(held, table.droppedBlocks().untilMillis(name) - nowMillis);

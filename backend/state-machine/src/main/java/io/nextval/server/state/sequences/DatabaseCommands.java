@@ -19,7 +19,6 @@ import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.util.List;
 
 /**
@@ -155,7 +154,8 @@ public final class DatabaseCommands {
                 return kept(sequence, "set back", others);
             }
         }
-        Answer answer = commands.setValue(set, CounterChoice.NONE, caller, nowMillis);
+        Answer answer =
+                new PositionCommands(table).setValue(set, CounterChoice.NONE, caller, nowMillis);
         return answer instanceof Answer.Held held
                 ? new Answer.Held(held.untilLogMillis(), withoutValue(held.answer()))
                 : withoutValue(answer);
@@ -193,14 +193,9 @@ public final class DatabaseCommands {
             Sequence sequence, long increment, long lastValue, boolean isCalled) {
         long now = sequence.definition().increment();
         int order =
-                next(lastValue, isCalled, increment)
-                        .compareTo(next(sequence.lastValue(), sequence.isCalled(), now));
+                Invariants.next(lastValue, isCalled, increment)
+                        .compareTo(Invariants.next(sequence.lastValue(), sequence.isCalled(), now));
         return now > 0 ? order < 0 : order > 0;
-    }
-
-    private static BigInteger next(long lastValue, boolean isCalled, long increment) {
-        BigInteger last = BigInteger.valueOf(lastValue);
-        return isCalled ? last.add(BigInteger.valueOf(increment)) : last;
     }
 
     /** Whether numbers come into the room between two that applications may use by themselves. */

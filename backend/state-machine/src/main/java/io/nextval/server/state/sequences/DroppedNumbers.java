@@ -1,10 +1,12 @@
 package io.nextval.server.state.sequences;
 
 import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.Grid;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.sql.Days;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
@@ -71,12 +73,44 @@ public final class DroppedNumbers {
 
     /**
      * @param bytesMax beyond it, older names give way so that the memory does not grow
+     * @param thorough false to see only a last value that was issued, as release 0.2.0 did
      */
-    void add(Sequence dropped, long nowMillis, long bytesMax) {
-        if (remembers && dropped.isCalled()) {
+    void add(Sequence dropped, boolean thorough, long nowMillis, long bytesMax) {
+        Long reached =
+                thorough
+                        ? reached(dropped)
+                        : dropped.isCalled() ? (Long) dropped.lastValue() : null;
+        if (remembers && reached != null) {
             long increment = dropped.definition().increment();
-            add(dropped.name(), new Reached(dropped.lastValue(), increment, nowMillis), bytesMax);
+            add(dropped.name(), new Reached(reached, increment, nowMillis), bytesMax);
         }
+    }
+
+    /** The furthest number that the sequence or a counter has passed; null if there is none. */
+    private static @Nullable Long reached(Sequence sequence) {
+        SequenceDefinition definition = sequence.definition();
+        Grid values = new Grid(definition.start(), definition.increment());
+        Counters counters = sequence.counters();
+        if (counters == null) {
+            return sequence.isCalled()
+                    ? (Long) sequence.lastValue()
+                    : values.before(sequence.lastValue());
+        }
+        // CLOSE BEFORE frees counters, which have issued their first value at least.
+        Long furthest = counters.closedBefore() == Days.NONE ? null : (Long) definition.start();
+        for (Counter counter : counters.all()) {
+            Long last =
+                    counter.isCalled()
+                            ? (Long) counter.lastValue()
+                            : values.before(counter.lastValue());
+            if (last != null
+                    && (furthest == null
+                            || !Invariants.hasPassed(
+                                    furthest, true, definition.increment(), last))) {
+                furthest = last;
+            }
+        }
+        return furthest;
     }
 
     void add(SequenceName name, Reached reached, long bytesMax) {
@@ -129,8 +163,12 @@ public final class DroppedNumbers {
                 <= nowMillis;
     }
 
-    /** What to tell who creates this sequence; null if it cannot come to numbers that there are. */
-    @Nullable NoticeText notice(SequenceName name, SequenceDefinition created) {
+    /**
+     * The notice for the creation of this sequence; null if it cannot repeat a number.
+     *
+     * @param thorough false for the text of release 0.2.0, which advises RESTART for counters too
+     */
+    @Nullable NoticeText notice(SequenceName name, SequenceDefinition created, boolean thorough) {
         Reached reached = byName.get(name);
         if (reached == null || !reached.sameWay(created.increment())) {
             return null;
@@ -140,6 +178,17 @@ public final class DroppedNumbers {
         int order = start.compareTo(reached.behind(step));
         if (reached.increment() > 0 ? order >= 0 : order <= 0) {
             return null;
+        }
+        if (thorough && created.numbering().hasCounters()) {
+            return new NoticeText(
+                    SqlState.SUCCESSFUL_COMPLETION,
+                    "the counters of sequence \""
+                            + name.display()
+                            + "\" start at "
+                            + created.start()
+                            + ", but a dropped sequence of this name had reached "
+                            + reached.lastValue()
+                            + "; to continue from there, set them with ALTER SEQUENCE … ADVANCE COUNTERS");
         }
         // An application may use all numbers between two, so the longer step keeps them apart.
         BigInteger next = reached.behind(step.max(BigInteger.valueOf(created.increment()).abs()));

@@ -35,4 +35,9 @@ public final class ExhaustionMarks {
     public List<SequenceInfo> noted() {
         return noted.isEmpty() ? List.of() : List.copyOf(noted);
     }
+
+    /** The same for a sequence whose definition is unchanged. */
+    void movedFrom(Sequence sequence, long lastValueBefore, long nowMillis) {
+        moved(sequence, NumbersLeft.markPassed(sequence.definition(), lastValueBefore), nowMillis);
+    }
 }

@@ -16,8 +16,6 @@ import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.view.Account;
-import io.nextval.sql.Days;
-import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -151,7 +149,7 @@ public final class KeyCommands {
                             Math.max(0, packed.getInt()),
                             tagged ? packed.getLong() : Keys.NO_TAG));
         }
-        if (!added.stream().allMatch(key -> fits(sequence, key.tag()))) {
+        if (!added.stream().allMatch(key -> Invariants.fits(sequence, key.tag()))) {
             return CounterRefusals.invalid(
                     "these keys belong to a sequence whose SERIES, PER or FORMAT differs from that of "
                             + CounterRefusals.shown(sequence),
@@ -167,26 +165,6 @@ public final class KeyCommands {
         }
         Answer refusal = noRoom(sequence, more, !caller.unchecked(), nowMillis);
         return refusal != null ? refusal : add(sequence, added, nowMillis);
-    }
-
-    private static boolean fits(Sequence sequence, long tag) {
-        return sequence.counters() == null
-                ? tag == Keys.NO_TAG
-                : CounterKeys.isTag(tag)
-                        && (CounterKeys.day(tag) != Days.NONE)
-                                == sequence.definition().numbering().needsDate();
-    }
-
-    /** Whether the sequence, or the counter of the key, will never issue the key's number. */
-    private static boolean isBehind(Sequence sequence, Added key) {
-        Counters counters = sequence.counters();
-        if (counters == null) {
-            return sequence.isBehind(key.number());
-        }
-        SequenceDefinition definition = sequence.definition();
-        long counter = CounterKeys.keyOfTag(key.tag(), definition.numbering());
-        return counters.isClosed(CounterKeys.day(counter), definition.numbering())
-                || counters.any(counter, one -> one.isBehind(key.number(), definition.increment()));
     }
 
     /** Notes the conflicts, and returns how many of the keys are new. */
@@ -223,7 +201,7 @@ public final class KeyCommands {
         int history = table.keyOwners().historyOf(sequence);
         int ahead = 0;
         for (Added key : added) {
-            if (!isBehind(sequence, key)) {
+            if (!Invariants.hasPassedKey(sequence, key.tag(), key.number())) {
                 ahead++;
             } else if (table.keys().find(key.hash(), history, nowMillis) == null) {
                 table.keys()

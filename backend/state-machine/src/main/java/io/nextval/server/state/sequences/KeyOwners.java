@@ -65,20 +65,31 @@ public final class KeyOwners implements Keys.Owners {
     }
 
     /**
-     * Forgets the keys whose numbers a counter will issue again, after it was moved from a value.
-     * Returns how many there were.
+     * Forgets the keys whose numbers a sequence without counters, or one counter, will issue again.
+     * Returns how many there were. Reads the whole table of keys.
      */
-    int forgetAhead(Selection selection, Sequence counter, long before) {
-        if (counter.keyCount() == 0 || selection.counter() == null || counter.isBehind(before)) {
+    int forgetAhead(Sequence sequence) {
+        if (sequence.keyCount() == 0) {
             return 0;
         }
-        Numbering numbering = counter.definition().numbering();
+        Selection counter = sequence.selection();
+        Numbering numbering = sequence.definition().numbering();
         return table.keys()
                 .forget(
-                        counter.keyHistory(),
+                        sequence.keyHistory(),
                         (tag, number) ->
-                                !counter.isBehind(number)
-                                        && CounterKeys.keyOfTag(tag, numbering) == selection.key());
+                                !sequence.isBehind(number)
+                                        && (counter == null
+                                                || CounterKeys.keyOfTag(tag, numbering)
+                                                        == counter.key()));
+    }
+
+    /**
+     * Whether setval and RESTART keep the keys: a sequence that has an account only goes forward.
+     */
+    boolean surviveMoves(Sequence sequence) {
+        Accounts accounts = sequence.accounts();
+        return table.stamped() && accounts != null && accounts.last() != null;
     }
 
     private @Nullable Sequence owner(int history) {

@@ -13,11 +13,14 @@ import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceUsage;
+import io.nextval.server.state.view.Violation;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.Wrap;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /**
  * One sequence and its place in it, by PostgreSQL's rules: {@code lastValue} is the next value
@@ -85,6 +88,9 @@ public final class Sequence implements Cloneable {
 
     /** Null unless this object stands for one counter, see {@link CounterAccess}. */
     private @Nullable Selection selection;
+
+    /** See {@link Damage}. */
+    private List<Violation> violations = List.of();
 
     /** That of the table when it got this object, see {@link SequenceTable#find(long)}. */
     private int stamp;
@@ -263,6 +269,14 @@ public final class Sequence implements Cloneable {
         quota = to;
     }
 
+    List<Violation> violations() {
+        return violations;
+    }
+
+    void setViolations(List<Violation> found) {
+        violations = found;
+    }
+
     int stamp() {
         return stamp;
     }
@@ -317,6 +331,7 @@ public final class Sequence implements Cloneable {
         altered.keyHistory = keyHistory;
         altered.keyCount = keyCount;
         altered.quota = quota;
+        altered.violations = violations;
         return altered;
     }
 
@@ -334,6 +349,7 @@ public final class Sequence implements Cloneable {
         renamed.keyHistory = keyHistory;
         renamed.keyCount = keyCount;
         renamed.quota = quota;
+        renamed.violations = violations;
         return renamed;
     }
 
@@ -344,10 +360,7 @@ public final class Sequence implements Cloneable {
 
     /** Whether the sequence has passed a number, so that it does not give it again by itself. */
     boolean isBehind(long number) {
-        if (definition.cycle() || number == lastValue) {
-            return definition.cycle() || isCalled;
-        }
-        return increment < 0 ? number > lastValue : number < lastValue;
+        return definition.cycle() || Invariants.hasPassed(lastValue, isCalled, increment, number);
     }
 
     /** The numbers that are still to come in this run; null if there are none. */
@@ -422,14 +435,19 @@ public final class Sequence implements Cloneable {
     }
 
     private SequenceUsage sequenceUsage() {
-        return keyCount == 0 && accounts == null && counters == null && quota.equals(Quota.DEFAULTS)
+        return keyCount == 0
+                        && accounts == null
+                        && counters == null
+                        && quota.equals(Quota.DEFAULTS)
+                        && violations.isEmpty()
                 ? SequenceUsage.NONE
                 : new SequenceUsage(
                         keyCount,
                         accountCount(),
                         accounts == null ? null : accounts.forgotten(),
                         quota,
-                        counters == null ? null : counters.summary());
+                        counters == null ? null : counters.summary(),
+                        violations);
     }
 
     /**

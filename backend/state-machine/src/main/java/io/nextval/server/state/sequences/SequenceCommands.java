@@ -1,6 +1,5 @@
 package io.nextval.server.state.sequences;
 
-import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.command.CommentSequenceCommand;
 import io.nextval.server.command.CounterChoice;
@@ -13,11 +12,9 @@ import io.nextval.server.command.Privileges;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.command.SetSequenceOwnerCommand;
-import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.BlockLeases;
-import io.nextval.server.state.Grid;
 import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
@@ -31,7 +28,6 @@ import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.sequences.CounterAccess.Use;
-import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.SequenceUsage;
 import io.nextval.sql.SequenceDefinition;
 
@@ -39,15 +35,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * What the clients of a sequencer group ask of its sequences, by PostgreSQL's rules and with its
  * order of checks: is it here, is it there, may they. The applying thread only.
  *
- * <p>What changes a sequence under its drivers' hands, ALTER, SETVAL, DROP, REVOKE and another
- * owner, is answered when nothing is left that they reserved before, see {@link Answer.Held}; and
- * so is whoever finds that it was done already, or creates a sequence in the place of another.
+ * <p>What changes a sequence under its drivers' hands, ALTER, DROP, REVOKE and another owner, is
+ * answered when nothing is left that they reserved before, see {@link Answer.Held}; and so is
+ * whoever finds that it was done already, or creates a sequence in the place of another.
  */
 public final class SequenceCommands {
     static final int DRAW = Privileges.USAGE | Privileges.UPDATE;
@@ -147,7 +142,10 @@ public final class SequenceCommands {
     Answer draw(
             Sequence sequence, long count, boolean atomic, long nowMillis, @Nullable String key) {
         AccountBook book = table.accountBook();
-        Answer refusal = AccountCommands.refusal(sequence, count, key, table);
+        Answer refusal = table.damage().refusalToDraw(sequence, nowMillis);
+        if (refusal == null) {
+            refusal = AccountCommands.refusal(sequence, count, key, table);
+        }
         if (refusal != null) {
             return refusal;
         }
@@ -155,14 +153,9 @@ public final class SequenceCommands {
         Answer answer = sequence.draw(count, atomic, table.hour());
         AccountCommands.drawn(sequence, answer, key, book);
         if (sequence.nearsEnd()) {
-            moved(sequence, before, nowMillis);
+            table.exhaustionMarks().movedFrom(sequence, before, nowMillis);
         }
         return answer;
-    }
-
-    private void moved(Sequence sequence, long lastValueBefore, long nowMillis) {
-        int markBefore = NumbersLeft.markPassed(sequence.definition(), lastValueBefore);
-        table.exhaustionMarks().moved(sequence, markBefore, nowMillis);
     }
 
     public Answer reserve(ReserveCommand command, Caller caller, long nowMillis) {
@@ -177,11 +170,15 @@ public final class SequenceCommands {
         } else if (!caller.may(DRAW, sequence.access())) {
             return AccessRefusals.denied(shown(sequence));
         }
+        answer = Damage.refusalToDraw(sequence);
+        if (answer != null) {
+            return answer;
+        }
         long before = sequence.lastValue();
         Answer reserved =
                 sequence.reserve(command.count(), command.validMillis(), nowMillis, table.hour());
         if (sequence.nearsEnd()) {
-            moved(sequence, before, nowMillis);
+            table.exhaustionMarks().movedFrom(sequence, before, nowMillis);
         }
         return reserved;
     }
@@ -226,7 +223,8 @@ public final class SequenceCommands {
         if (definition.ordered() && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
         }
-        NoticeText dropped = table.droppedNumbers().notice(name, definition);
+        NoticeText dropped =
+                table.droppedNumbers().notice(name, definition, table.damage().enforced());
         if (dropped != null) {
             notices.add(dropped);
         }
@@ -251,7 +249,7 @@ public final class SequenceCommands {
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn(shown(sequence));
         }
-        NoticeText loss = loss(sequence, sequence.keyCount(), sequence.accountCount());
+        NoticeText loss = loss(table, sequence, sequence.keyCount(), sequence.accountCount());
         table.remove(sequence, nowMillis);
         return BlockLeases.hold(
                 sequence.blockUntilMillis(),
@@ -259,7 +257,9 @@ public final class SequenceCommands {
                 loss == null ? Answers.DONE : new Answer.Done(List.of(loss)));
     }
 
-    private @Nullable NoticeText loss(Sequence sequence, long keys, long accounts) {
+    /** The warning that a command has deleted keys or accounts; null if there is none to give. */
+    static @Nullable NoticeText loss(
+            SequenceTable table, Sequence sequence, long keys, long accounts) {
         return table.stamped()
                 ? SequenceUsage.loss("sequence \"" + sequence.name().name() + '"', keys, accounts)
                 : null;
@@ -297,8 +297,15 @@ public final class SequenceCommands {
             return Refusals.noMemory("a longer definition");
         }
         Accounts accounts = sequence.accounts();
-        if (accounts != null && to.definition().accounts() && !to.goesOn(accounts)) {
-            return AccountAnswers.wouldGoBack(name, accounts.last());
+        if (accounts != null && to.definition().accounts()) {
+            boolean damaged = !sequence.violations().isEmpty();
+            if (damaged
+                    && (command.restart()
+                            || to.definition().increment() < 0 != accounts.downwards())) {
+                return DamageAnswers.refusal(sequence, sequence.violations().get(0));
+            } else if (!damaged && !to.goesOn(accounts)) {
+                return AccountAnswers.wouldGoBack(name, accounts.last());
+            }
         }
         if (!sequence.definition().accounts()
                 && to.definition().accounts()
@@ -337,7 +344,7 @@ public final class SequenceCommands {
                 altered.definition().accounts()
                         ? sequence.accountCount() - altered.accountCount()
                         : sequence.accountCount();
-        boolean endsKeys = restart && !keepsKeys(altered);
+        boolean endsKeys = restart && !table.keyOwners().surviveMoves(altered);
         boolean expiresKeys =
                 !endsKeys
                         && sequence.keyCount() > 0
@@ -363,124 +370,24 @@ public final class SequenceCommands {
         }
         table.exhaustionMarks().moved(altered, markBefore, nowMillis);
         keys -= expiresKeys ? table.keys().countKept(altered.keyHistory(), nowMillis) : 0;
-        return loss(sequence, Math.max(0, keys), accounts);
+        keys = Math.max(0, keys);
+        if (table.damage().enforced()
+                && altered.counters() == null
+                && mayReissue(sequence, altered)) {
+            keys += table.keyOwners().forgetAhead(altered);
+        }
+        table.damage().recheck(altered, nowMillis);
+        return loss(table, sequence, keys, accounts);
     }
 
-    /** A sequence that has an account only goes forward, so no kept number comes again. */
-    private boolean keepsKeys(Sequence sequence) {
-        Accounts accounts = sequence.accounts();
-        return table.stamped() && accounts != null && accounts.last() != null;
-    }
-
-    public Answer setValue(
-            SetValueCommand command, CounterChoice choice, Caller caller, long nowMillis) {
-        return table.change(
-                new SequenceName(command.schema(), command.name()),
-                sequence ->
-                        caller.may(Privileges.UPDATE, sequence.access())
-                                ? table.counterAccess()
-                                        .run(
-                                                sequence,
-                                                choice,
-                                                Use.SET,
-                                                one ->
-                                                        set(
-                                                                one,
-                                                                command.value(),
-                                                                command.called(),
-                                                                nowMillis))
-                                : AccessRefusals.denied(shown(sequence)));
-    }
-
-    private Answer set(Sequence sequence, long value, boolean called, long nowMillis) {
-        Answer refusal = sequence.refusalToSet(value, called);
-        if (refusal == null) {
-            refusal = CounterRefusals.ofMoveBack(sequence, value);
-        }
-        if (refusal == null) {
-            refusal = Skips.recordIfBegun(table, sequence, value, called, "setval");
-        }
-        if (refusal != null) {
-            return refusal;
-        }
-        long before = sequence.lastValue();
-        Answer.Granted set = sequence.set(value, called);
-        NoticeText loss = null;
-        Selection counter = sequence.selection();
-        if (counter != null) {
-            loss = loss(sequence, table.keyOwners().forgetAhead(counter, sequence, before), 0);
-        } else if (!keepsKeys(sequence)) {
-            loss = loss(sequence, sequence.keyCount(), 0);
-            table.keyOwners().end(sequence);
-        }
-        moved(sequence, before, nowMillis);
-        return BlockLeases.hold(
-                sequence.blockUntilMillis(),
-                nowMillis,
-                loss == null ? set : new Answer.Warned(set, loss));
-    }
-
-    /** Answers with the last value afterwards, or with none if nothing was drawn or skipped yet. */
-    public Answer advance(
-            AdvanceCommand command, CounterChoice choice, Caller caller, long nowMillis) {
-        return table.change(
-                new SequenceName(command.schema(), command.name()),
-                sequence ->
-                        caller.may(Privileges.UPDATE, sequence.access())
-                                ? table.counterAccess()
-                                        .run(
-                                                sequence,
-                                                choice,
-                                                Use.ADVANCE,
-                                                one ->
-                                                        advance(
-                                                                one,
-                                                                command.value(),
-                                                                command.reason(),
-                                                                nowMillis))
-                                : AccessRefusals.denied(shown(sequence)));
-    }
-
-    private Answer advance(Sequence sequence, long value, String reason, long nowMillis) {
-        SequenceDefinition definition = sequence.definition();
-        if (definition.increment() > 0
-                ? value > definition.maxValue()
-                : value < definition.minValue()) {
-            return SequenceRefusals.outOfBounds(
-                    "advance", sequence.name().name(), value, definition);
-        }
-        Grid ahead = sequence.ahead();
-        Long last = ahead == null ? null : ahead.upTo(value);
-        if (last != null) {
-            Answer refusal = Skips.record(table, sequence, last, true, reason);
-            if (refusal != null) {
-                return refusal;
-            }
-            long before = sequence.lastValue();
-            sequence.set(last, true);
-            moved(sequence, before, nowMillis);
-        }
-        // Held even if it did not move: a driver's block may have values before this one.
-        return BlockLeases.hold(
-                sequence.blockUntilMillis(),
-                nowMillis,
-                sequence.isCalled()
-                        ? new Answer.Granted(sequence.id(), sequence.lastValue(), 1, 0, null)
-                        : Answers.DONE);
-    }
-
-    /** Moves a sequence for a recovery, which keeps its keys and needs no room. */
-    public Answer moveOn(Sequence sequence, long value, boolean called, String reason) {
-        Answer refusal = sequence.refusalToSet(value, called);
-        if (refusal != null) {
-            return refusal;
-        }
-        table.accountBook().askedBy(0);
-        Account range = Skips.range(table, sequence, value, called, reason);
-        if (range != null) {
-            Objects.requireNonNull(sequence.accounts()).put(range, table.accountBook());
-        }
-        return sequence.set(value, called);
+    /** Whether an alteration may have put a sequence before numbers that its keys have. */
+    private static boolean mayReissue(Sequence before, Sequence after) {
+        return !after.definition().cycle()
+                && (before.definition().cycle()
+                        || before.definition().increment() < 0 != after.definition().increment() < 0
+                        || !(after.isBehind(before.lastValue())
+                                || (after.lastValue() == before.lastValue()
+                                        && !before.isCalled())));
     }
 
     public Answer setQuota(SetQuotaCommand command, Caller caller) {

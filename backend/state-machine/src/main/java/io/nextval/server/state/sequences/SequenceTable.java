@@ -61,6 +61,7 @@ public final class SequenceTable {
     private final Keys keys = new Keys(keyOwners);
     private final CounterAccess counterAccess = new CounterAccess(this);
     private final Transfers transfers = new Transfers(this);
+    private final Damage damage = new Damage(this);
     private volatile boolean stamped;
 
     /** Sequences with an option that came after the first release. */
@@ -126,7 +127,8 @@ public final class SequenceTable {
     void remove(Sequence sequence, long nowMillis) {
         release(sequence);
         droppedBlocks.add(sequence.name(), sequence.blockUntilMillis(), nowMillis);
-        droppedNumbers.add(sequence, nowMillis, memory.budget().droppedBytesMax());
+        droppedNumbers.add(
+                sequence, damage.enforced(), nowMillis, memory.budget().droppedBytesMax());
     }
 
     /** Deletes a sequence with its keys and accounts, and remembers nothing of it. */
@@ -147,6 +149,7 @@ public final class SequenceTable {
             throw new BrokenStateException("sequence " + name + " is not known by name and id");
         }
         memory.remove(sequence);
+        damage.unlisted(sequence);
         laterOptions -= sequence.definition().hasLaterOption() ? 1 : 0;
         commentBytes -= bytes(sequence.comment());
         grantCount -= sequence.access().grants().size();
@@ -269,6 +272,7 @@ public final class SequenceTable {
     /** Adds one that was not there before; false if its id or its name was. */
     boolean put(Sequence sequence) {
         memory.add(sequence);
+        damage.listed(sequence);
         commentBytes += bytes(sequence.comment());
         grantCount += sequence.access().grants().size();
         laterOptions += sequence.definition().hasLaterOption() ? 1 : 0;
@@ -444,6 +448,11 @@ public final class SequenceTable {
     /** What comes from other groups or goes to them. */
     public Transfers transfers() {
         return transfers;
+    }
+
+    /** The sequences that break an invariant. */
+    public Damage damage() {
+        return damage;
     }
 
     /** Which key got which number. */

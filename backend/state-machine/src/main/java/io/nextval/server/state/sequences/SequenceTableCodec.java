@@ -4,6 +4,7 @@ import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.DefinitionCodec;
 import io.nextval.server.command.Privileges;
 import io.nextval.server.state.BlockLeases;
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.Quota;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.Slots;
@@ -14,6 +15,8 @@ import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.accounts.AccountsCodec;
 import io.nextval.server.state.snapshot.DroppedBlocksCodec;
 import io.nextval.server.state.snapshot.SnapshotFormat;
+import io.nextval.server.state.view.Violation;
+import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.codec.ByteReader;
@@ -21,6 +24,7 @@ import io.nextval.wire.codec.ByteWriter;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 
@@ -29,6 +33,8 @@ public final class SequenceTableCodec {
     /** Those that are created together are not counted one by one. */
     private static final int SEQUENCES_MAX =
             StateLimits.SEQUENCES_PER_GROUP_MAX + CommandLimits.TASK_NAMES_MAX;
+
+    private static final List<Violation.Rule> RULES = List.of(Violation.Rule.values());
 
     private final ByteReader in;
     private final SequenceTable table;
@@ -74,6 +80,14 @@ public final class SequenceTableCodec {
             flush.run();
         }
         CountersCodec.write(out, version, sequence, flush);
+        if (version >= SnapshotFormat.WITH_INVARIANTS) {
+            out.writeUnsigned(sequence.violations().size());
+            for (Violation violation : sequence.violations()) {
+                out.writeSigned(violation.counter());
+                out.writeByte(RULES.indexOf(violation.rule()));
+                out.writeSigned(violation.reached());
+            }
+        }
     }
 
     private static void writeHead(
@@ -252,7 +266,12 @@ public final class SequenceTableCodec {
             sequence.setQuota(quota);
         }
         if (sequence.accounts() != null) {
-            readAccounts(sequence, version);
+            sequence.setAccounts(
+                    AccountsCodec.read(
+                            in,
+                            version,
+                            sequence.definition().increment() < 0,
+                            table.accountBook()));
         }
         Counters counters = sequence.counters();
         in.require(
@@ -261,17 +280,32 @@ public final class SequenceTableCodec {
         if (counters != null) {
             CountersCodec.read(in, version, table, sequence, counters);
         }
+        if (version >= SnapshotFormat.WITH_INVARIANTS) {
+            readViolations(sequence);
+        }
         return sequence;
     }
 
-    private void readAccounts(Sequence sequence, int version) {
-        Accounts accounts =
-                AccountsCodec.read(
-                        in, version, sequence.definition().increment() < 0, table.accountBook());
-        in.require(
-                accounts.last() == null || accounts.goOn(sequence.lastValue(), sequence.isCalled()),
-                "accounts of numbers that are still to come,");
-        sequence.setAccounts(accounts);
+    private void readViolations(Sequence sequence) {
+        List<Violation> violations = new ArrayList<>();
+        long before = Violation.WHOLE - 1;
+        for (int left = in.readCount(Integer.MAX_VALUE, 3, "violation count"); left > 0; left--) {
+            long counter = in.readSigned("damaged counter");
+            in.require(
+                    counter > before
+                            && (counter == Violation.WHOLE
+                                    || (sequence.counters() != null
+                                            && Days.isValid(CounterKeys.day(counter)))),
+                    "an impossible violation,");
+            violations.add(
+                    new Violation(
+                            counter,
+                            RULES.get(in.readByteUpTo(RULES.size() - 1, "rule")),
+                            in.readSigned("number reached")));
+            before = counter;
+        }
+        sequence.setViolations(List.copyOf(violations));
+        table.damage().listed(sequence);
     }
 
     private Sequence readSequence(long id, @Nullable SequenceName newName) {
@@ -285,7 +319,7 @@ public final class SequenceTableCodec {
         String comment = readComment();
         Access access = GrantsCodec.read(in, Privileges.ON_SEQUENCE);
         long blockUntil = in.readUpTo(blockUntilMax, "end of blocks");
-        String problem = problemOf(id, name, definition, lastValue);
+        String problem = problemOf(id, name, definition);
         if (problem != null) {
             throw in.fail("sequence " + name.display() + " with id " + id + ": " + problem);
         }
@@ -310,8 +344,7 @@ public final class SequenceTableCodec {
         return comment;
     }
 
-    private @Nullable String problemOf(
-            long id, SequenceName name, SequenceDefinition definition, long lastValue) {
+    private @Nullable String problemOf(long id, SequenceName name, SequenceDefinition definition) {
         int slot = Slots.ofId(id);
         if (!table.owns(slot)) {
             return "its slot is not owned,";
@@ -319,9 +352,7 @@ public final class SequenceTableCodec {
             return "it is in the wrong slot,";
         } else if (id / Slots.COUNT < 1 || id / Slots.COUNT > table.counter(slot)) {
             return "it was never counted in its slot,";
-        } else if (lastValue < definition.minValue() || lastValue > definition.maxValue()) {
-            return "its last value " + lastValue + " is out of its bounds,";
         }
-        return DefinitionCheck.problemOf(definition);
+        return DefinitionCheck.problemOfRange(definition);
     }
 }

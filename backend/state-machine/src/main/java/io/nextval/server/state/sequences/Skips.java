@@ -18,7 +18,7 @@ final class Skips {
     private Skips() {}
 
     /** The range that a move to this position skips; null if there is none to record. */
-    static @Nullable Account range(
+    private static @Nullable Account range(
             SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Grid ahead = sequence.ahead();
         if (sequence.accounts() == null || ahead == null || !table.stamped()) {
@@ -34,6 +34,15 @@ final class Skips {
                         book.wallMillis(),
                         book.user(),
                         reason);
+    }
+
+    /** Records the range, whether or not there is room for it. */
+    static void put(
+            SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
+        Account range = range(table, sequence, value, called, reason);
+        if (range != null) {
+            Objects.requireNonNull(sequence.accounts()).put(range, table.accountBook());
+        }
     }
 
     /** Records the range, or says why there is no room for it. */

@@ -1,5 +1,6 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.CommandLimits;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.BlockLeases;
@@ -7,6 +8,7 @@ import io.nextval.server.state.BrokenStateException;
 import io.nextval.server.state.DroppedBlocks;
 import io.nextval.server.state.KeyId;
 import io.nextval.server.state.SequenceName;
+import io.nextval.server.state.Slots;
 import io.nextval.server.state.keys.Keys;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.wire.codec.ByteReader;
@@ -14,7 +16,9 @@ import io.nextval.wire.codec.ByteReader;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -53,8 +57,9 @@ final class TransferReader {
                 transfer instanceof Task.RenameSequence rename
                         ? TransferSteps.name(rename.to())
                         : null;
+        List<Long> ids = new ArrayList<>();
         for (long left = unsigned("sequence count"); left > 0; left--) {
-            readSequence(newName);
+            ids.add(readSequence(newName).id());
         }
         Keys keys = table.keys();
         readKeys(
@@ -65,9 +70,29 @@ final class TransferReader {
                 });
         readKeys((hash, history, tag, unused) -> keys.putTag(hash, history, tag));
         in.require(in.remaining() == 0, in.remaining() + " bytes too many");
+        table.damage()
+                .check(
+                        ids.stream().map(id -> Objects.requireNonNull(table.look(id))).toList(),
+                        nowMillis);
     }
 
-    private void readSequence(@Nullable SequenceName newName) {
+    /** Why an export cannot be installed in a table; null if it can. Changes nothing. */
+    static @Nullable String problemOf(
+            ByteBuffer export, Task.Transfer transfer, SequenceTable table, long nowMillis) {
+        SequenceTable trial = new SequenceTable(table.group(), new Locks());
+        trial.setBudget(table.memory().budget());
+        if (transfer instanceof Task.RenameSequence) {
+            trial.own(0, Slots.COUNT - 1);
+        }
+        try {
+            new TransferReader(export, trial, nowMillis).install(transfer);
+            return null;
+        } catch (BrokenStateException | CommandFormatException e) {
+            return e.getMessage();
+        }
+    }
+
+    private Sequence readSequence(@Nullable SequenceName newName) {
         Sequence sequence =
                 SequenceTableCodec.readTransferred(
                         in,
@@ -79,6 +104,7 @@ final class TransferReader {
         inheritBlocks(table, sequence);
         RecentDraws draws = sequence.draws();
         sequence.setDraws(draws == null ? null : draws.shifted(sourceMillis, nowMillis));
+        return sequence;
     }
 
     /**
@@ -106,9 +132,13 @@ final class TransferReader {
 
     private void readKeys(KeySink sink) {
         for (long history = unsigned("history"); history != 0; history = unsigned("history")) {
+            Integer own = histories.get((int) history);
+            if (own == null) {
+                throw in.fail("a key of no sequence,");
+            }
             sink.take(
                     new KeyId(in.readFixedLong("key"), in.readFixedLong("key")),
-                    Objects.requireNonNull(histories.get((int) history)),
+                    own,
                     in.readSigned("value of a key"),
                     in.readSigned("time of a key"));
         }

@@ -191,6 +191,20 @@ public final class TransferSteps {
             copy.chunks.clear();
             return Answers.BUSY;
         }
+        // After the commit, a copy that cannot be read would stop every replica of this group.
+        String problem =
+                table.damage().enforced()
+                        ? TransferReader.problemOf(
+                                copy.joined(),
+                                Objects.requireNonNull(transfers.current()),
+                                table,
+                                nowMillis)
+                        : null;
+        if (problem != null) {
+            copy.chunks.clear();
+            return new Answer.Prepared(
+                    Finding.refusal("group " + table.group() + " cannot read the copy"));
+        }
         copy.complete = true;
         return received(nowMillis);
     }

@@ -45,12 +45,17 @@ public final class Transfers {
             return (int) crc.getValue();
         }
 
-        /** Joins the chunks, and lets go of them. */
-        ByteBuffer take() {
+        ByteBuffer joined() {
             ByteBuffer all = ByteBuffer.allocate(chunks.stream().mapToInt(c -> c.length).sum());
             chunks.forEach(all::put);
-            chunks.clear();
             return all.flip();
+        }
+
+        /** Joins the chunks, and lets go of them. */
+        ByteBuffer take() {
+            ByteBuffer all = joined();
+            chunks.clear();
+            return all;
         }
     }
 
@@ -145,7 +150,6 @@ public final class Transfers {
 
     /** Reads the same with the chunks, after the locks. */
     public void read(ByteReader in) {
-        known = true;
         balance = in.readSigned("balance of transfers");
         if (!in.readBoolean("has a transfer")) {
             return;

@@ -9,8 +9,9 @@ import java.util.zip.CRC32C;
  * What {@link SnapshotWriter} and {@link SnapshotReader} agree on.
  *
  * <pre>
- * snapshot  := "NXVS" | version u8 = 5 to 10 | group | log time | applied entries
+ * snapshot  := "NXVS" | version u8 = 5 to 11 | group | log time | applied entries
  *            | budget, from version 9 on
+ *            | did the log have a command about transfers, from version 11 on
  *            | catalog | sequences | locks | clients | transfers, from version 10 on
  *            | keys, from version 8 on
  *            | CRC-32C of all before (4 bytes, big-endian)
@@ -49,6 +50,7 @@ import java.util.zip.CRC32C;
  *            | recent draws, from version 7 on | number of the history of its keys, from version 8 on
  *            | has a quota, and if so that of keys and of accounts, from version 9 on
  *            | counters if its definition has them, or else accounts if it has those
+ *            | n, (counter key or -1, rule, number reached) of its violations by key…, from version 11 on
  * counters  := first open date | values that a new counter skips | quota
  *            | n, (series, first day of the period, last value, is called, has accounts, accounts)
  *              by key, see CounterKeys, and then by series…
@@ -104,14 +106,19 @@ public final class SnapshotFormat {
     /** The first that has added groups, slot moves and renames. */
     public static final int WITH_TRANSFERS = 10;
 
-    static final int VERSION = WITH_TRANSFERS;
+    /** The first of a group that enforces the invariants, and records their violations. */
+    public static final int WITH_INVARIANTS = 11;
+
+    static final int VERSION = WITH_INVARIANTS;
     public static final int CHECKSUM_BYTES = 4;
 
     private SnapshotFormat() {}
 
     /** The oldest version that can hold the state. */
     public static int versionOf(GroupState state) {
-        if (state.sequences().transfers().known()) {
+        if (state.sequences().damage().enforced()) {
+            return WITH_INVARIANTS;
+        } else if (state.sequences().transfers().known()) {
             return WITH_TRANSFERS;
         } else if (state.memory().budget().isSet() || state.stamped()) {
             return WITH_BUDGET;

@@ -16,6 +16,8 @@ import java.nio.ByteBuffer;
  * A group's state from bytes, see {@link SnapshotFormat}. The checksum tells what a disk or a
  * network broke; the checks behind it tell what a wrong writer wrote. Whatever is not exactly as
  * the writer of its version would have written it is refused with {@link SnapshotFormatException}.
+ * A sequence that breaks an invariant is read, see {@link
+ * io.nextval.server.state.sequences.Damage}.
  */
 public final class SnapshotReader {
     private static final int VERSION_AT = 4;
@@ -41,6 +43,10 @@ public final class SnapshotReader {
                 state.sequences().setStamped();
             }
         }
+        if (version == SnapshotFormat.WITH_TRANSFERS
+                || (version >= SnapshotFormat.WITH_INVARIANTS && in.readBoolean("had transfers"))) {
+            state.sequences().transfers().setKnown();
+        }
         CatalogCodec.read(in, version, state.catalog(), logTimeMillis);
         boolean isCatalog = state.group() == GroupState.CATALOG_GROUP;
         in.require(isCatalog || CatalogCodec.blank(state.catalog()), "a catalog in another group");
@@ -58,6 +64,10 @@ public final class SnapshotReader {
             if (version >= SnapshotFormat.WITH_BUDGET && in.remaining() > 0) {
                 KeysCodec.readTags(in, keys);
             }
+        }
+        if (version >= SnapshotFormat.WITH_INVARIANTS) {
+            state.sequences().damage().setEnforced();
+            state.sequences().damage().checkSnapshot(logTimeMillis);
         }
         state.publishSizes();
         in.require(in.remaining() == 0, in.remaining() + " bytes too many");

@@ -59,6 +59,9 @@ public final class SnapshotWriter {
             before.writeUnsigned(budget.ceilingBytes());
             before.writeBoolean(state.stamped());
         }
+        if (version >= SnapshotFormat.WITH_INVARIANTS) {
+            before.writeBoolean(table.transfers().known());
+        }
         CatalogCodec.write(before, version, state.catalog());
         SequenceTableCodec.writeBefore(before, table);
         sequences = table.view();

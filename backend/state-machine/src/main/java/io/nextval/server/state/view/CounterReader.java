@@ -22,6 +22,10 @@ public interface CounterReader {
      */
     @Nullable AccountList accounts(long id, CounterChoice choice);
 
-    /** The counters of a sequence, to be read at once; null if it has none, or does not exist. */
-    @Nullable CounterList list(SequenceName name, long nowMillis);
+    /**
+     * The counters of a sequence, valid until the next entry; null if it has none. They are as a
+     * repair would leave them, because a backup must load: a damaged one is at the furthest number
+     * that it has reached, and has its accounts in order.
+     */
+    @Nullable CounterList listRepaired(SequenceName name, long nowMillis);
 }

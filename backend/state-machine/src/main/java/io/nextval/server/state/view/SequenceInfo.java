@@ -4,6 +4,7 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.Access;
 import io.nextval.server.state.estimate.NumbersLeft;
 import io.nextval.server.state.estimate.TimeLeft;
+import io.nextval.server.state.sequences.Invariants;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,53 @@ public record SequenceInfo(
     /** Null unless the numbers come from counters; the sequence's own position is then unused. */
     public @Nullable CounterSummary counters() {
         return sequenceUsage.counters();
+    }
+
+    /** Whether it breaks an invariant, so that it or one of its counters refuses draws. */
+    public boolean isDamaged() {
+        return !sequenceUsage.violations().isEmpty();
+    }
+
+    /** What is wrong with the position of a counter, or of {@link Violation#WHOLE}; or null. */
+    public @Nullable Violation violation(long counter) {
+        for (Violation violation : sequenceUsage.violations()) {
+            if (violation.counter() == counter && violation.rule() != Violation.Rule.DEFINITION) {
+                return violation;
+            }
+        }
+        return null;
+    }
+
+    /** The same sequence at another position. */
+    public SequenceInfo at(long value, boolean called) {
+        return new SequenceInfo(
+                id,
+                schema,
+                name,
+                definition,
+                value,
+                called,
+                epoch,
+                comment,
+                owner,
+                grants,
+                drawnLastHour,
+                drawnLastDay,
+                sequenceUsage);
+    }
+
+    /** The same sequence at the position that a repair would give it. */
+    public SequenceInfo repaired() {
+        Violation violation = violation(Violation.WHOLE);
+        return violation == null
+                        || (violation.rule() != Violation.Rule.WITHIN_BOUNDS
+                                && Invariants.hasPassed(
+                                        lastValue,
+                                        isCalled,
+                                        definition.increment(),
+                                        violation.reached()))
+                ? this
+                : at(violation.reached(), true);
     }
 
     public SequenceName fullName() {

@@ -6,6 +6,8 @@ import io.nextval.server.state.Quota;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /**
  * How many idempotency keys and accounts a sequence holds.
  *
@@ -13,18 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param accounts a skipped range counts as one
  * @param forgotten the last number whose account was forgotten; null if there is none
  * @param counters null unless the sequence has counters, whose accounts are counted together
+ * @param violations the invariants that it breaks, by counter; empty unless it is damaged
  */
 public record SequenceUsage(
         long keys,
         long accounts,
         @Nullable Long forgotten,
         Quota quota,
-        @Nullable CounterSummary counters) {
+        @Nullable CounterSummary counters,
+        List<Violation> violations) {
     public static final SequenceUsage NONE = new SequenceUsage(0, 0, null, Quota.DEFAULTS);
 
     /** That of a sequence without counters. */
     public SequenceUsage(long keys, long accounts, @Nullable Long forgotten, Quota quota) {
-        this(keys, accounts, forgotten, quota, null);
+        this(keys, accounts, forgotten, quota, null, List.of());
     }
 
     /**

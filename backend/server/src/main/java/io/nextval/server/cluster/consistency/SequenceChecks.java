@@ -1,0 +1,90 @@
+package io.nextval.server.cluster.consistency;
+
+import io.nextval.server.command.CheckSequencesCommand;
+import io.nextval.server.command.Command;
+import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.Answers;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.sequences.Damage;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Puts a {@link CheckSequencesCommand} into the log of each group that wants one, as soon as all
+ * nodes can read it. Called by the maintenance thread; never blocks.
+ */
+public final class SequenceChecks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SequenceChecks.class);
+    private static final Command CHECK = new CheckSequencesCommand();
+
+    private final RaftNode raft;
+    private final Map<Integer, CompletableFuture<Answer>> underWay = new HashMap<>();
+    private final Map<Integer, Integer> logged = new HashMap<>();
+
+    public SequenceChecks(RaftNode raft) {
+        this.raft = raft;
+    }
+
+    /** Submits the checks that are due, and logs when a group has more damaged sequences. */
+    public void tick() {
+        for (GroupReplica replica : raft.replicas()) {
+            if (isDue(replica) && supported(replica).getNow(false)) {
+                underWay.put(replica.group(), replica.submit(CHECK));
+            }
+            int damaged = replica.state().sequences().damage().count();
+            if (damaged > Objects.requireNonNullElse(logged.put(replica.group(), damaged), 0)) {
+                LOG.warn(
+                        "group {}: damaged sequences that refuse draws: {}; nextval status shows how to repair them",
+                        replica.group(),
+                        damaged);
+            }
+        }
+    }
+
+    /**
+     * Checks a new group at once if all nodes support it. Completes when that is done or refused.
+     */
+    public CompletableFuture<?> checkNew(GroupReplica replica) {
+        return isDue(replica)
+                ? supported(replica)
+                        .thenCompose(
+                                yes ->
+                                        yes
+                                                ? replica.submit(CHECK)
+                                                : CompletableFuture.completedFuture(Answers.DONE))
+                : CompletableFuture.completedFuture(Answers.DONE);
+    }
+
+    /** The first check is the leader's job. Later, any replica asks that has found new damage. */
+    private boolean isDue(GroupReplica replica) {
+        Damage damage = replica.state().sequences().damage();
+        CompletableFuture<Answer> last = underWay.get(replica.group());
+        return replica.group() != GroupState.CATALOG_GROUP
+                && damage.wantsCheck()
+                && (replica.leading() || damage.enforced())
+                && (last == null || last.isDone());
+    }
+
+    /** Every node stores the catalog, whereas a new group gets its learners later. */
+    private CompletableFuture<Boolean> supported(GroupReplica replica) {
+        return replica.state().knows(CHECK.feature())
+                ? CompletableFuture.completedFuture(true)
+                : raft.replicas()
+                        .get(GroupState.CATALOG_GROUP)
+                        .allSupport(CHECK)
+                        .thenCompose(
+                                yes ->
+                                        yes
+                                                ? replica.allSupport(CHECK)
+                                                : CompletableFuture.completedFuture(false));
+    }
+}

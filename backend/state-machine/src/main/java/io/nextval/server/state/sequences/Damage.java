@@ -1,0 +1,222 @@
+package io.nextval.server.state.sequences;
+
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.NoticeText;
+import io.nextval.server.state.accounts.Accounts;
+import io.nextval.server.state.accounts.OrderedAccounts;
+import io.nextval.server.state.view.DamagedSequence;
+import io.nextval.server.state.view.Violation;
+import io.nextval.server.state.view.Violation.Rule;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The sequences of a group that break an {@linkplain Invariants invariant}. A damaged sequence or
+ * counter refuses draws until its owner moves it forward; all others go on. The applying thread
+ * only, except where a method says otherwise.
+ *
+ * <p>All replicas must refuse the same draws, whether they replay the log or start from a snapshot.
+ * So violations are replicated state, and change only when an entry is applied. A replica that
+ * finds an unrecorded one in a snapshot does not act on it: it {@linkplain #wantsCheck asks} for a
+ * check through the log. Entries before the group's first check are applied as release 0.2.0
+ * applied them, including its faults, because clients have seen those results.
+ */
+public final class Damage {
+
+    private final SequenceTable table;
+    private final SortedSet<Long> ids = new TreeSet<>();
+    private volatile int count;
+    private volatile boolean enforced;
+
+    /** Not replicated. */
+    private volatile boolean unrecorded;
+
+    Damage(SequenceTable table) {
+        this.table = table;
+    }
+
+    /** Whether the log had a check, so that commands keep the invariants. Any thread. */
+    public boolean enforced() {
+        return enforced;
+    }
+
+    /** A snapshot says that the log had a check. */
+    public void setEnforced() {
+        enforced = true;
+    }
+
+    /** Whether the log should get a {@link CheckSequencesCommand}. Any thread. */
+    public boolean wantsCheck() {
+        return !enforced || unrecorded;
+    }
+
+    /** Checks all sequences, and enforces the invariants from now on. */
+    public void checkAll(long nowMillis) {
+        enforced = true;
+        unrecorded = false;
+        Map<Long, List<Violation>> found = Invariants.check(table, table.look(), nowMillis);
+        List.copyOf(ids).forEach(id -> record(id, List.of()));
+        found.forEach(this::record);
+    }
+
+    /** Checks sequences that have arrived, or that a command may have repaired. */
+    void check(List<Sequence> sequences, long nowMillis) {
+        if (enforced) {
+            Map<Long, List<Violation>> found = Invariants.check(table, sequences, nowMillis);
+            sequences.forEach(one -> record(one.id(), found.getOrDefault(one.id(), List.of())));
+        }
+    }
+
+    /** Checks a sequence again if it is damaged. */
+    void recheck(Sequence sequence, long nowMillis) {
+        if (!sequence.violations().isEmpty()) {
+            check(List.of(sequence), nowMillis);
+        }
+    }
+
+    /** Checks a state that was read from a snapshot, and changes nothing that is replicated. */
+    public void checkSnapshot(long nowMillis) {
+        unrecorded =
+                enforced
+                        && !ids.containsAll(
+                                Invariants.check(table, table.look(), nowMillis).keySet());
+    }
+
+    private void record(long id, List<Violation> violations) {
+        if (!violations.isEmpty() || ids.contains(id)) {
+            Sequence sequence = Objects.requireNonNull(table.find(id));
+            sequence.setViolations(violations);
+            listed(sequence);
+        }
+    }
+
+    /** The sequence is in the table now, with these violations. */
+    void listed(Sequence sequence) {
+        if (sequence.violations().isEmpty()) {
+            unlisted(sequence);
+        } else {
+            ids.add(sequence.id());
+            count = ids.size();
+        }
+    }
+
+    void unlisted(Sequence sequence) {
+        if (count > 0 && ids.remove(sequence.id())) {
+            count = ids.size();
+        }
+    }
+
+    /** How many sequences are damaged. Any thread. */
+    public int count() {
+        return count;
+    }
+
+    /** The first of the damaged sequences, by id. */
+    public List<DamagedSequence> list(int most, long nowMillis) {
+        List<DamagedSequence> damaged = new ArrayList<>();
+        for (long id : ids.stream().limit(most).toList()) {
+            Sequence sequence = Objects.requireNonNull(table.look(id));
+            damaged.add(DamageAnswers.described(sequence, nowMillis));
+        }
+        return damaged;
+    }
+
+    /** The violation of a sequence without counters, or of one counter; null if it has none. */
+    static @Nullable Violation of(Sequence sequence) {
+        Selection selection = sequence.selection();
+        return of(sequence.whole(), selection == null ? Violation.WHOLE : selection.key());
+    }
+
+    static @Nullable Violation of(Sequence whole, long counter) {
+        List<Violation> violations = whole.violations();
+        for (int i = 0; i < violations.size(); i++) {
+            Violation violation = violations.get(i);
+            if (violation.counter() == Violation.WHOLE || violation.counter() == counter) {
+                return violation;
+            }
+        }
+        return null;
+    }
+
+    /** Why a sequence without counters, or one counter, issues no number now; null if it does. */
+    static @Nullable Answer refusalToDraw(Sequence sequence) {
+        if (sequence.definition().loading()) {
+            return DamageAnswers.loading(sequence);
+        }
+        Violation violation = of(sequence);
+        return violation == null ? null : DamageAnswers.refusal(sequence.whole(), violation);
+    }
+
+    /** The same for a draw, which first makes sure that its number has no account yet. */
+    @Nullable Answer refusalToDraw(Sequence sequence, long nowMillis) {
+        Accounts accounts = sequence.accounts();
+        if (accounts != null
+                && !accounts.goOn(sequence.lastValue(), sequence.isCalled())
+                && of(sequence) == null) {
+            check(List.of(sequence.whole()), nowMillis);
+        }
+        return refusalToDraw(sequence);
+    }
+
+    /** Why the accounts cannot change now: they are found by their order. Null if they can. */
+    static @Nullable Answer refusalOfAccounts(Sequence sequence) {
+        Violation violation = of(sequence);
+        return violation != null && violation.rule() == Rule.ONE_ACCOUNT_PER_NUMBER
+                ? DamageAnswers.refusal(sequence.whole(), violation)
+                : null;
+    }
+
+    /**
+     * Why a sequence or counter may not be moved to a position: it is damaged, and the position has
+     * not passed what it has reached. Null if it may.
+     */
+    static @Nullable Answer refusalToMove(Sequence sequence, long value, boolean called) {
+        Violation violation = of(sequence);
+        return violation == null || repairs(violation, sequence, value, called)
+                ? null
+                : DamageAnswers.refusal(sequence.whole(), violation);
+    }
+
+    private static boolean repairs(
+            Violation violation, Sequence sequence, long value, boolean called) {
+        SequenceDefinition definition = sequence.definition();
+        return violation.rule() != Rule.DEFINITION
+                && violation.reached() >= definition.minValue()
+                && violation.reached() <= definition.maxValue()
+                && Invariants.hasPassed(value, called, definition.increment(), violation.reached());
+    }
+
+    /**
+     * Puts a damaged sequence or counter at the furthest number that it has reached, before a move
+     * that {@link #refusalToMove} allows. The caller must {@link #recheck} the sequence.
+     *
+     * @return the warning about accounts that were deleted; null if none were
+     */
+    @Nullable NoticeText repair(Sequence sequence) {
+        Violation violation = of(sequence);
+        if (violation == null) {
+            return null;
+        }
+        if (violation.rule() == Rule.WITHIN_BOUNDS || !sequence.isBehind(violation.reached())) {
+            sequence.set(violation.reached(), true);
+        }
+        Accounts accounts = sequence.accounts();
+        if (accounts == null || accounts.isOrdered()) {
+            return null;
+        }
+        OrderedAccounts ordered = OrderedAccounts.of(accounts, table.accountBook());
+        table.close(accounts);
+        sequence.setAccounts(ordered.accounts());
+        return ordered.duplicates().isEmpty()
+                ? null
+                : DamageAnswers.duplicates(sequence, ordered.duplicates());
+    }
+}
