@@ -1,0 +1,140 @@
+package io.nextval.server.state.model;
+
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.DataType;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.SequenceOptions.Bound;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Random definitions, options and numbers, many of them unusual. */
+final class Choices {
+
+    static final int FIRST_DAY = Days.of(LocalDate.of(2024, 12, 30));
+
+    private static final long[] INCREMENTS = {1, 1, 1, 2, 3, 7, 10, 10, 1L << 61, Long.MAX_VALUE};
+    private static final String[] SERIES = {"x", "x", "y", "O'Neil ü"};
+    private static final int[] DAYS = {0, 1, 2, 2, 3, 95, 370};
+    private static final List<Numbering> NUMBERINGS =
+            List.of(
+                    Numbering.NONE,
+                    Numbering.NONE,
+                    Numbering.NONE,
+                    new Numbering(false, Numbering.Per.NONE, 1, "", "A{N:3}"),
+                    new Numbering(true, Numbering.Per.NONE, 1, "", ""),
+                    new Numbering(true, Numbering.Per.NONE, 1, "", "{series}-{N}"),
+                    new Numbering(false, Numbering.Per.YEAR, 1, "UTC", "{YYYY}-{MM}/{N:4}"),
+                    new Numbering(true, Numbering.Per.YEAR, 4, "", "{series}/{YY}-{EE}/{N}{luhn}"),
+                    new Numbering(true, Numbering.Per.MONTH, 1, "", ""),
+                    new Numbering(false, Numbering.Per.DAY, 1, "", ""),
+                    new Numbering(false, Numbering.Per.NONE, 1, "", "{YYYY}{MM}{DD}-{N}"));
+
+    private final SplittableRandom random;
+    private final boolean keysExpire;
+
+    Choices(SplittableRandom random, boolean keysExpire) {
+        this.random = random;
+        this.keysExpire = keysExpire;
+    }
+
+    boolean oneIn(int count) {
+        return random.nextInt(count) == 0;
+    }
+
+    <T> T of(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+
+    SequenceDefinition definition(boolean mayLoad) {
+        Numbering numbering = of(NUMBERINGS);
+        long increment = increment(oneIn(3));
+        long[] range =
+                switch (random.nextInt(6)) {
+                    case 0 -> new long[] {1, 12};
+                    case 1 -> new long[] {Long.MAX_VALUE - 40, Long.MAX_VALUE};
+                    case 2 ->
+                            new long[] {
+                                numbering.format().isEmpty() ? Long.MIN_VALUE : 0, Long.MAX_VALUE
+                            };
+                    case 3 ->
+                            numbering.format().isEmpty()
+                                    ? new long[] {Long.MIN_VALUE, Long.MIN_VALUE + 40}
+                                    : new long[] {0, 40};
+                    default -> new long[] {1, 100_000};
+                };
+        long start = oneIn(3) ? range[0] / 2 + range[1] / 2 : increment > 0 ? range[0] : range[1];
+        boolean accounts = oneIn(2);
+        boolean free = !accounts && numbering.isNone();
+        boolean cached = free && oneIn(4);
+        return new SequenceDefinition(
+                DataType.BIGINT,
+                start,
+                increment,
+                range[0],
+                range[1],
+                free && oneIn(3),
+                cached ? 5 : 1,
+                !cached,
+                keepKeys(),
+                accounts,
+                numbering,
+                mayLoad && oneIn(25));
+    }
+
+    private long keepKeys() {
+        return keysExpire && oneIn(3)
+                ? 4
+                : SequenceDefinition.KEEP_KEYS_SECONDS * (oneIn(4) ? 2 : 1);
+    }
+
+    private long increment(boolean descending) {
+        long size = INCREMENTS[random.nextInt(INCREMENTS.length)];
+        return !descending ? size : size == Long.MAX_VALUE ? Long.MIN_VALUE : -size;
+    }
+
+    /** One or two options of an ALTER SEQUENCE. */
+    SequenceOptions options(SequenceInfo now, long position, boolean mayLoad) {
+        SequenceDefinition d = now.definition();
+        return new SequenceOptions(
+                null,
+                oneIn(8) ? (Long) near(d, position) : null,
+                oneIn(3) ? (Long) increment(d.increment() < 0 != oneIn(4)) : null,
+                oneIn(10) ? new Bound(oneIn(3) ? null : near(d, position)) : null,
+                oneIn(10) ? new Bound(oneIn(3) ? null : near(d, position)) : null,
+                oneIn(5) ? (Boolean) (!d.cycle() && oneIn(2)) : null,
+                oneIn(12) ? (Long) (oneIn(2) ? 1L : 5L) : null,
+                null,
+                oneIn(8) ? (Long) keepKeys() : null,
+                oneIn(6) ? (Boolean) !oneIn(3) : null,
+                oneIn(12) ? NumberingOptions.of(of(NUMBERINGS)) : NumberingOptions.NONE,
+                mayLoad && (d.loading() || oneIn(30)) ? (Boolean) !d.loading() : null);
+    }
+
+    /** A number within a few steps of a position, mostly between two steps; or near a bound. */
+    long near(SequenceDefinition d, long position) {
+        if (oneIn(15)) {
+            return (oneIn(2) ? d.minValue() : d.maxValue()) + random.nextInt(-1, 2);
+        }
+        long size = d.increment() > 10 || d.increment() < -10 ? 10 : Math.abs(d.increment());
+        return position
+                + (oneIn(3) ? random.nextInt(-1, 2) : random.nextLong(-2 * size - 1, 2 * size + 2));
+    }
+
+    int day() {
+        return FIRST_DAY + DAYS[random.nextInt(DAYS.length)];
+    }
+
+    /** Selects a counter; rarely with an argument too many or too few. */
+    CounterChoice counter(Numbering numbering) {
+        return new CounterChoice(
+                numbering.series() != oneIn(40) ? SERIES[random.nextInt(SERIES.length)] : "",
+                numbering.needsDate() != oneIn(40) ? day() : Days.NONE);
+    }
+}

@@ -1,0 +1,262 @@
+package io.nextval.server.state.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.AsUserCommand;
+import io.nextval.server.command.BeginTaskCommand;
+import io.nextval.server.command.Command;
+import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.CounterKeyCommand;
+import io.nextval.server.command.NewSequence;
+import io.nextval.server.command.NumberForCommand;
+import io.nextval.server.command.OnCounterCommand;
+import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.Target;
+import io.nextval.server.command.Task;
+import io.nextval.server.state.Answer;
+import io.nextval.server.state.GroupState;
+import io.nextval.server.state.Requests;
+import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.DataType;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A seeded history of commands, restarts, renames and slot moves on a {@link ModelCluster}. */
+public final class History {
+
+    /** What a history is for. */
+    public enum Kind {
+        /** Everything, checked against the model after each step. */
+        ALL,
+        /** A state for a real node: no keys that expire soon, no budgets and no other nodes. */
+        STORED,
+        /** The rules of release 0.2.0, which break the invariants. There is no model of those. */
+        RELEASED
+    }
+
+    private final long seed;
+    private final Kind kind;
+    private final SplittableRandom random;
+    private final Choices choose;
+    private final ModelCluster cluster = new ModelCluster();
+    private final Model model = new Model(cluster);
+    private final SequenceCalls sequenceCalls;
+    private final ClusterCalls clusterCalls;
+    private final List<String> names = new ArrayList<>();
+    private final List<Supplier<String>> steps = new ArrayList<>();
+    private int renames;
+
+    /** Starts a history of so many sequences. */
+    public History(long seed, Kind kind, int sequences) {
+        this.seed = seed;
+        this.kind = kind;
+        random = new SplittableRandom(seed);
+        choose = new Choices(random, kind != Kind.STORED);
+        sequenceCalls = new SequenceCalls(random, choose, cluster, model, kind != Kind.RELEASED);
+        clusterCalls = new ClusterCalls(random, choose, cluster);
+        IntStream.range(0, sequences).forEach(i -> names.add("s" + i + "_" + random.nextInt(100)));
+        if (kind != Kind.RELEASED) {
+            cluster.check();
+        }
+    }
+
+    public ModelCluster cluster() {
+        return cluster;
+    }
+
+    public Model model() {
+        return model;
+    }
+
+    /** The names that its sequences have or may get. */
+    public List<String> names() {
+        return names;
+    }
+
+    /**
+     * Creates a sequence whose series x has issued 1 and 11, and which the rules of release 0.2.0
+     * then put back to 5.
+     */
+    public void putCounterBehindAccounts(String name) {
+        Numbering series = new Numbering(true, Numbering.Per.NONE, 1, "", "");
+        CounterChoice x = new CounterChoice("x", Days.NONE);
+        cluster.run(
+                name,
+                ticket ->
+                        Requests.createSequence(
+                                ticket,
+                                name,
+                                new SequenceDefinition(
+                                        DataType.BIGINT,
+                                        1,
+                                        10,
+                                        1,
+                                        Long.MAX_VALUE,
+                                        false,
+                                        1,
+                                        true,
+                                        SequenceDefinition.KEEP_KEYS_SECONDS,
+                                        true,
+                                        series)));
+        for (String key : List.of("a", "b")) {
+            cluster.run(
+                    name,
+                    ticket ->
+                            new CounterKeyCommand(
+                                    x,
+                                    false,
+                                    new NumberForCommand(0, false, "public", name, key, false)));
+        }
+        cluster.run(
+                name,
+                ticket ->
+                        new OnCounterCommand(
+                                x, false, new SetValueCommand(ticket, "public", name, 12, false)));
+        cluster.run(
+                name,
+                ticket ->
+                        new AdvanceCountersCommand(
+                                ticket,
+                                "public",
+                                name,
+                                List.of(new AdvanceCounters.Position("x", Days.NONE, 5, true))));
+    }
+
+    /** Takes more steps. A failure names the seed, and the last steps with their answers. */
+    public History run(int count) {
+        try {
+            for (int i = 0; i < count; i++) {
+                step();
+            }
+            if (kind != Kind.RELEASED) {
+                names.forEach(model::verify);
+            }
+            return this;
+        } catch (RuntimeException | AssertionError e) {
+            String last =
+                    steps.subList(Math.max(0, steps.size() - 80), steps.size()).stream()
+                            .map(Supplier::get)
+                            .collect(Collectors.joining("\n"));
+            throw new AssertionError(
+                    "seed "
+                            + seed
+                            + ": "
+                            + e
+                            + "\nafter:\n"
+                            + last.replaceAll("ticket=Ticket\\[.*?], |schema=public, ", ""),
+                    e);
+        }
+    }
+
+    private void step() {
+        int index = random.nextInt(names.size());
+        String name = names.get(index);
+        cluster.pass(choose.oneIn(12) ? 2_500 : 3);
+        int event = random.nextInt(100);
+        if (event < 86) {
+            call(name);
+        } else if (event < 89) {
+            restart(cluster.owner(name));
+        } else if (event < 91) {
+            steps.add(() -> "move the slot of " + name);
+            cluster.move(name);
+        } else if (event < 93) {
+            rename(index);
+        } else if (event < 94) {
+            task(name);
+        } else if (event < 97 || kind != Kind.ALL) {
+            steps.add(() -> "change users or privileges");
+            clusterCalls.access(names);
+        } else {
+            steps.add(() -> "change the nodes or a budget");
+            clusterCalls.operation();
+            restart(0);
+        }
+        if (kind != Kind.RELEASED) {
+            model.verify(names.get(index));
+        }
+        if (kind == Kind.ALL) {
+            assertInvariants(cluster.group(cluster.owner(names.get(index))));
+        }
+    }
+
+    /** Asserts that the check which a snapshot gets finds nothing new. */
+    public static void assertInvariants(GroupState state) {
+        state.sequences().damage().checkSnapshot(state.logTimeMillis());
+        assertThat(state.sequences().damage().wantsCheck()).as("an invariant is broken").isFalse();
+    }
+
+    private void restart(int group) {
+        if (kind != Kind.STORED || choose.oneIn(names.size())) {
+            steps.add(() -> "restart group " + group);
+            cluster.restart(group);
+        }
+    }
+
+    private void call(String name) {
+        int group = cluster.owner(name);
+        SequenceInfo before = cluster.info(name);
+        boolean hadAccounts =
+                before != null
+                        && (before.sequenceUsage().accounts() > 0
+                                || before.sequenceUsage().forgotten() != null);
+        Command command = sequenceCalls.next(name, cluster.ticket(group));
+        steps.add(command::toString);
+        Answer answer = cluster.submit(group, command);
+        steps.add(() -> "    " + answer);
+        if (kind != Kind.RELEASED) {
+            model.answered(name, command, answer, hadAccounts);
+        }
+        if (command instanceof Command.Ticketed && choose.oneIn(15)) {
+            restart(group);
+            assertThat(cluster.submit(group, command))
+                    .as("the answer to a retry")
+                    .isEqualTo(answer);
+        }
+    }
+
+    private void rename(int index) {
+        String from = names.get(index);
+        String to = (choose.oneIn(4) ? "R \"'" : "r") + renames++;
+        steps.add(() -> "rename " + from + " to " + to);
+        if (cluster.rename(from, to)) {
+            names.set(index, to);
+            if (kind != Kind.RELEASED) {
+                model.renamed(from, to);
+                model.verify(from);
+            }
+        }
+    }
+
+    /** Drops or creates the sequence through the catalog, as a statement about several does. */
+    private void task(String name) {
+        Target target = new Target("public", name);
+        SequenceDefinition definition = choose.definition(false);
+        boolean drops = cluster.info(name) != null;
+        Task task =
+                drops
+                        ? new Task.DropSequences(List.of(target), false)
+                        : new Task.CreateSequences(
+                                0, List.of(new NewSequence(target, 0, definition)));
+        steps.add(task::toString);
+        BeginTaskCommand begin = new BeginTaskCommand(cluster.ticket(0), task);
+        boolean committed =
+                cluster.complete(
+                        drops && choose.oneIn(3) ? new AsUserCommand(1, false, begin) : begin);
+        if (committed && drops) {
+            model.dropped(name);
+        } else if (committed && cluster.info(name) != null) {
+            model.created(name, definition);
+        }
+    }
+}
