@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
+import io.nextval.server.cli.backup.StoppedRelease;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
 import io.nextval.testkit.Clusters;
@@ -69,7 +70,8 @@ class AlertsFaultIT {
                     "NextvalMemberCutOff",
                     "NextvalNoLeader",
                     "NextvalNodeDown");
-    private static final Set<String> OF_CONSISTENCY = Set.of("NextvalDiverged", "NextvalWrongNode");
+    private static final Set<String> OF_CONSISTENCY =
+            Set.of("NextvalDiverged", "NextvalSequenceDamaged", "NextvalWrongNode");
     private static final Pattern NAME = Pattern.compile("- alert: (\\w+)");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String DRAW_MOST = "SELECT NEXTVAL('small') FROM generate_series(1, 900)";
@@ -192,6 +194,18 @@ class AlertsFaultIT {
                     .start();
             await().atMost(LIMIT)
                     .until(() -> names(prometheus.firing()).contains("NextvalWrongNode"));
+        }
+    }
+
+    @Test
+    void aDamagedSequenceFiresItsAlert() throws Exception {
+        Path programs = programs();
+        TestCluster cluster = clusters.prepare(1);
+        StoppedRelease.unpack(cluster.nodes().get(0).address().data().getParent());
+        cluster.restartAll();
+        try (Prometheus prometheus = watch(programs, cluster)) {
+            await().atMost(LIMIT)
+                    .until(() -> names(prometheus.firing()).contains("NextvalSequenceDamaged"));
         }
     }
 

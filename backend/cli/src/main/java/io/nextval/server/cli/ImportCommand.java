@@ -181,6 +181,13 @@ final class ImportCommand implements Callable<Integer> {
     private String columnNames = ReadOptions.COLUMN_NAMES;
 
     @Option(
+            names = "--with-privileges",
+            description =
+                    "Also give a cluster that is in use the users, owners and privileges of a"
+                            + " Nextval dump, even if they were dropped or revoked since. A cluster without sequences always gets them.")
+    private boolean withPrivileges;
+
+    @Option(
             names = "--dry-run",
             description =
                     "Print what would be done without writing anything. Works without a"
@@ -252,6 +259,7 @@ final class ImportCommand implements Callable<Integer> {
                         null,
                         file.toString());
             }
+            refusePrivileges();
             try (Connection cluster = open(target())) {
                 Dump dump = new ImportFile(file, encoding, dialect).read(in, !noColumns, streams);
                 return print(
@@ -281,6 +289,7 @@ final class ImportCommand implements Callable<Integer> {
                     StartupException.EXIT_USAGE,
                     "--dialect and --encoding apply only to a file, but --from is a URL");
         }
+        refusePrivileges();
         SourceDatabase source = source();
         Target target = target();
         try (Connection database = source.connect();
@@ -298,6 +307,14 @@ final class ImportCommand implements Callable<Integer> {
         }
     }
 
+    private void refusePrivileges() {
+        if (withPrivileges) {
+            throw new StartupException(
+                    StartupException.EXIT_USAGE,
+                    "--with-privileges applies only to a file that nextval dump has written");
+        }
+    }
+
     private ReadOptions reading() {
         return new ReadOptions(new NameFilter(include, exclude), columnNames, !noColumns);
     }
@@ -308,7 +325,10 @@ final class ImportCommand implements Callable<Integer> {
 
     private ImportOptions writing(long defaultMargin) {
         return new ImportOptions(
-                margin == null ? defaultMargin : margin, cache == null ? 0 : cache, dryRun);
+                margin == null ? defaultMargin : margin,
+                cache == null ? 0 : cache,
+                dryRun,
+                withPrivileges);
     }
 
     private int print(String source, List<Outcome> outcomes) {

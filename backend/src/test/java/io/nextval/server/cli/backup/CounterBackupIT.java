@@ -203,8 +203,7 @@ final class CounterBackupIT {
                 .contains("would be moved on");
         assertThat(everything(HERE)).isEqualTo(before);
         Run first = load(live).done();
-        assertThat(first.out())
-                .contains("moved on: 5 counters, 1 left out", "new counters skip 10 values");
+        assertThat(first.out()).contains("moved on: 5 counters;", "new counters skip 10 values");
         assertThat(first.err()).contains("NEW COUNTERS SKIP 0");
         List<String> after = everything(HERE);
         assertThat(load(live).done().out()).contains("left alone");
@@ -222,6 +221,7 @@ final class CounterBackupIT {
                                 HERE,
                                 "SELECT period_start, number, last_number, state FROM nextval.numbers WHERE sequence_name = '$s' AND series = 'missing' ORDER BY 1, 2"))
                 .containsExactly(
+                        "2024-01-01|1|1|open",
                         "2025-01-01|1|1|open",
                         "2026-01-01|1|1|open",
                         "2026-01-01|2|11|skipped",
@@ -359,7 +359,7 @@ final class CounterBackupIT {
         for (String sql :
                 Files.readAllLines(Path.of(file)).stream()
                         .filter(line -> line.contains(name))
-                        .limit(2)
+                        .limit(1)
                         .toList()) {
             run(HERE, sql);
         }
@@ -369,8 +369,8 @@ final class CounterBackupIT {
                                         "SELECT nextval('"
                                                 + name
                                                 + "', series => 'acme', on_date => '2026-03-04')")
-                                .getSQLState())
-                .isEqualTo("54000");
+                                .getMessage())
+                .contains("is still being loaded");
 
         load(file).done();
 

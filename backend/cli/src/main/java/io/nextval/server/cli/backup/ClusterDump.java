@@ -8,7 +8,6 @@ import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.statement.AddAccounts;
-import io.nextval.sql.statement.AlterCounters;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
 
@@ -32,9 +31,12 @@ import java.util.Set;
  * the script makes everything before it is named, also what others made while it was written.
  *
  * <p>The script sets no sequence. CREATE SEQUENCE says where it goes on, and fails if there is one
- * already; one that is at its end is brought there by drawing or skipping its last value. So no
- * load takes a sequence backwards, whatever is there. {@link CounterDump} writes the counters of
- * sequences with series or periods, which only move forward too.
+ * already; one that is at its end is brought there by skipping its last value. So no load takes a
+ * sequence backwards, whatever is there. {@link CounterDump} writes the counters of sequences with
+ * series or periods, which only move forward too.
+ *
+ * <p>Each sequence is created as LOADING, and its last statement ends that. So an interrupted load
+ * leaves no sequence that issues numbers without its counters, keys and accounts.
  */
 public final class ClusterDump {
     private static final int NAMES_SHOWN_MAX = 5;
@@ -48,9 +50,38 @@ public final class ClusterDump {
     private final Instant begun = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Set<String> users = new HashSet<>();
     private final Set<String> schemas = new HashSet<>();
-    private final List<String> cut = new ArrayList<>();
+    private final Names cut = new Names();
+    private final Names damaged = new Names();
+    private final Names unfinished = new Names();
+
+    /** The sequences whose load ends with the dump, after their keys, accounts and counters. */
+    private final List<QualifiedName> endLast = new ArrayList<>();
+
     private long sequences;
-    private long cuts;
+
+    /** The first few of some sequences, and how many there are. */
+    private static final class Names {
+        private final List<String> first = new ArrayList<>();
+        private long count;
+
+        void add(QualifiedName name) {
+            if (count++ < NAMES_SHOWN_MAX) {
+                first.add(name.toSql());
+            }
+        }
+
+        /** The names between two texts, as a line; empty if there are none. */
+        String line(String before, String after) {
+            long more = count - first.size();
+            return count == 0
+                    ? ""
+                    : before
+                            + String.join(", ", first)
+                            + (more > 0 ? " and " + more + " more" : "")
+                            + after
+                            + "\n";
+        }
+    }
 
     private ClusterDump(Connection cluster, long margin, Writer out) {
         this.cluster = cluster;
@@ -90,6 +121,9 @@ public final class ClusterDump {
                         + "\n"
                         + "-- Into an empty cluster: nextval sql -q -f FILE\n"
                         + "-- Into one in use:       nextval import --from FILE\n");
+        for (DumpPages.Item id : pages.all("cluster")) {
+            out.write(DumpMarks.CLUSTER + id.name() + "\n");
+        }
         writeAll(newUsers);
         writeAll(newSchemas);
         while (!page.isEmpty()) {
@@ -110,6 +144,9 @@ public final class ClusterDump {
                     source,
                     reason(),
                     packed -> out.write(new AddAccounts(source.name(), packed).toSql() + ";\n"));
+        }
+        for (QualifiedName name : endLast) {
+            alter(name, SequenceOptions.NONE.withLoading(false));
         }
         RenamedException.check(cluster, start);
         String checksum = out.checksum();
@@ -141,7 +178,7 @@ public final class ClusterDump {
             for (Map.Entry<QualifiedName, SequenceDefinition> sequence : withCounters.entrySet()) {
                 QualifiedName name = sequence.getKey();
                 if (counters.write(name, name, sequence.getValue(), out)) {
-                    noteCut(name);
+                    cut.add(name);
                 }
             }
             counters.writeKeys(out);
@@ -183,19 +220,32 @@ public final class ClusterDump {
                     e);
         }
         sequences++;
-        if (definition.numbering().hasCounters()) {
-            out.write(create.toSql() + ";\n");
+        boolean counters = definition.numbering().hasCounters();
+        boolean records = counters || definition.accounts() || sequence.mayHaveKeys();
+        if (counters) {
             out.write(
-                    new AlterCounters(
-                                            create.name(),
-                                            AlterCounters.Setting.QUOTA,
-                                            CounterSettings.QUOTA_WHILE_LOADING)
+                    new CreateSequence(create.name(), false, create.options().withLoading(true))
                                     .toSql()
                             + ";\n");
             out.write(sequence.item().more());
             withCounters.put(create.name(), definition);
         } else {
             writePlain(sequence, create, definition);
+            // START was the position so far. From here on, RESTART begins where it does in the
+            // source.
+            alter(
+                    create.name(),
+                    SequenceOptions.NONE
+                            .withStart(definition.start())
+                            .withLoading(records || definition.loading() ? null : false));
+        }
+        if (definition.loading()) {
+            unfinished.add(create.name());
+        } else if (records) {
+            endLast.add(create.name());
+        }
+        if (sequence.damaged()) {
+            damaged.add(create.name());
         }
     }
 
@@ -209,15 +259,13 @@ public final class ClusterDump {
         if (position.ended()) {
             String name = create.name().toSql().replace("'", "''");
             out.write(
-                    definition.accounts()
-                            ? "SELECT advance('"
-                                    + name
-                                    + "', "
-                                    + position.value()
-                                    + ", '"
-                                    + reason()
-                                    + "');\n"
-                            : "SELECT nextval('" + name + "');\n");
+                    "SELECT advance('"
+                            + name
+                            + "', "
+                            + position.value()
+                            + ", '"
+                            + reason()
+                            + "');\n");
         }
         if (definition.accounts()) {
             Position now = Position.of(definition, sequence.lastValue(), sequence.called(), 0);
@@ -237,41 +285,32 @@ public final class ClusterDump {
             }
         }
         out.write(sequence.item().more());
-        out.write(startAt(create, definition.start()).toSql());
-        out.write(";\n");
+
         if (position.cut()) {
-            noteCut(create.name());
+            cut.add(create.name());
         }
     }
 
-    private void noteCut(QualifiedName name) {
-        cuts++;
-        if (cut.size() < NAMES_SHOWN_MAX) {
-            cut.add(name.toSql());
-        }
-    }
-
-    /** Makes RESTART begin where it does here. It comes last, which says that all is done. */
-    private static AlterSequence startAt(CreateSequence create, long start) {
-        return new AlterSequence(
-                create.name(),
-                false,
-                new SequenceOptions(null, start, null, null, null, null, null, null),
-                null);
+    private void alter(QualifiedName name, SequenceOptions options) throws IOException {
+        out.write(new AlterSequence(name, false, options, null).toSql() + ";\n");
     }
 
     private String advice() {
-        if (cuts == 0) {
-            return "";
-        }
-        long more = cuts - cut.size();
-        return "The margin of "
-                + margin
-                + " covers all remaining values of these sequences"
-                + (withCounters.isEmpty() ? "" : " or of some of their counters")
-                + ", so they are exhausted in the dump: "
-                + String.join(", ", cut)
-                + (more > 0 ? " and " + more + " more" : "")
-                + ". Widen their bounds, or choose a smaller --margin.";
+        return (cut.line(
+                                "The margin of "
+                                        + margin
+                                        + " covers all remaining values of these sequences"
+                                        + (withCounters.isEmpty()
+                                                ? ""
+                                                : " or of some of their counters")
+                                        + ", so they are exhausted in the dump: ",
+                                ". Widen their bounds, or choose a smaller --margin.")
+                        + damaged.line(
+                                "These sequences are damaged: ",
+                                ". The dump has them as a repair would leave them, with one account for each number. nextval status shows how to repair them.")
+                        + unfinished.line(
+                                "These sequences are still LOADING, and will be so after a restore: ",
+                                ". Finish their import."))
+                .strip();
     }
 }

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.backup;
 
+import io.nextval.server.state.sequences.Invariants;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
@@ -9,7 +10,6 @@ import io.nextval.sql.statement.AdvanceCounters;
 
 import org.jspecify.annotations.Nullable;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,13 +47,8 @@ public final class CounterPositions {
     /** Whether a counter at the first position would issue a value that the second has passed. */
     public static boolean isBehind(
             AdvanceCounters.Position one, AdvanceCounters.Position other, long increment) {
-        return upcoming(other, increment).compareTo(upcoming(one, increment))
-                == Long.signum(increment);
-    }
-
-    private static BigInteger upcoming(AdvanceCounters.Position position, long increment) {
-        return BigInteger.valueOf(position.value())
-                .add(BigInteger.valueOf(position.called() ? increment : 0));
+        return Invariants.isForward(
+                one.value(), one.called(), other.value(), other.called(), increment);
     }
 
     /** The date by which dumps name the counter that a document's date selects. */

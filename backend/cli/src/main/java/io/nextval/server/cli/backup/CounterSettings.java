@@ -16,12 +16,6 @@ public record CounterSettings(int closedBefore, long skip, long quota) {
     public static final CounterSettings NONE =
             new CounterSettings(Days.NONE, 0, AlterSequenceQuota.DEFAULT);
 
-    /**
-     * The quota of a sequence while its counters are loaded. No draw can create a counter then, so
-     * an interrupted load lets none restart. A superuser's load is not bound by it.
-     */
-    public static final long QUOTA_WHILE_LOADING = 0;
-
     /** The settings after a statement. */
     public CounterSettings with(AlterCounters alter) {
         return switch (alter.setting()) {

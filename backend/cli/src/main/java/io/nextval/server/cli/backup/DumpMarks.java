@@ -34,6 +34,9 @@ public final class DumpMarks {
 
     static final String CHECKSUM = "; SHA-256 ";
 
+    /** Begins the comment that has the id of the dumped cluster. */
+    public static final String CLUSTER = "-- Cluster: ";
+
     /** What every restore and recovery tells the operator. */
     public static final String LOST_KEYS =
             "An idempotency key that was first used after %s is unknown here, and would get a new"

@@ -10,11 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads what a cluster tells for its dump, as many rows at a time as one result has place for. */
-final class DumpPages {
+public final class DumpPages {
     private static final String SEQUENCES =
             """
-            SELECT schema, name, create_statement, more_statements, last_value, is_called
-            FROM nextval.dump_sequences WHERE schema > ? OR schema = ? AND name > ?
+            SELECT * FROM nextval.dump_sequences WHERE schema > ? OR schema = ? AND name > ?
             ORDER BY schema, name LIMIT ?\
             """;
     private static final String CATALOG =
@@ -22,6 +21,7 @@ final class DumpPages {
             SELECT kind, name, create_statement, more_statements
             FROM nextval.dump_catalog WHERE kind = ? AND name > ? ORDER BY name LIMIT ?\
             """;
+    private static final int COLUMNS_UP_TO_0_2 = 6;
     private static final int ROWS_MAX = 20_000;
 
     private final Connection cluster;
@@ -33,39 +33,42 @@ final class DumpPages {
      * @param create the statement that makes it; empty if it is always there
      * @param more statements about it, each with its semicolon
      */
-    record Item(String name, String create, String more) {}
+    public record Item(String name, String create, String more) {}
 
     /**
      * A sequence.
      *
      * @param lastValue the value drawn last, or the next one unless {@code called}
+     * @param mayHaveKeys true if it has idempotency keys, or the cluster is too old to tell
      */
-    record Sequence(String schema, Item item, long lastValue, boolean called) {}
+    record Sequence(
+            String schema,
+            Item item,
+            long lastValue,
+            boolean called,
+            boolean mayHaveKeys,
+            boolean damaged) {}
 
     interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
-    DumpPages(Connection cluster) {
+    public DumpPages(Connection cluster) {
         this.cluster = cluster;
     }
 
     /** Those that come first behind a name; none at the end. */
     List<Sequence> sequences(String schema, String name) throws SQLException {
-        return page(
-                SEQUENCES,
-                row -> new Sequence(row.getString(1), item(row), row.getLong(5), row.getBoolean(6)),
-                schema,
-                schema,
-                name);
+        return page(SEQUENCES, DumpPages::sequence, schema, schema, name);
     }
 
     /**
      * All of them.
      *
-     * @param kind {@code user} or {@code schema}
+     * @param kind {@code user}, {@code schema}, or {@code cluster} for the one item that is named
+     *     by the cluster's id; releases up to 0.2.0 lack that
      */
-    List<Item> all(String kind) throws SQLException {
+    public List<Item> all(String kind) throws SQLException {
         List<Item> all = new ArrayList<>();
         List<Item> page = page(CATALOG, DumpPages::item, kind, "");
         while (!page.isEmpty()) {
@@ -73,6 +76,17 @@ final class DumpPages {
             page = page(CATALOG, DumpPages::item, kind, all.get(all.size() - 1).name());
         }
         return all;
+    }
+
+    private static Sequence sequence(ResultSet row) throws SQLException {
+        boolean old = row.getMetaData().getColumnCount() <= COLUMNS_UP_TO_0_2;
+        return new Sequence(
+                row.getString(1),
+                item(row),
+                row.getLong(5),
+                row.getBoolean(6),
+                old || row.getBoolean("has_keys"),
+                !old && row.getBoolean("damaged"));
     }
 
     private static Item item(ResultSet row) throws SQLException {

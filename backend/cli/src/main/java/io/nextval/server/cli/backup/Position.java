@@ -1,7 +1,6 @@
 package io.nextval.server.cli.backup;
 
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.CreateSequence;
 
 import java.math.BigInteger;
@@ -44,23 +43,9 @@ public record Position(long value, boolean ended, boolean cut) {
         return new Position(last.add(left.multiply(step)).longValueExact(), true, some);
     }
 
-    /** The statement that makes the same sequence, beginning here. */
+    /** The statement that creates the same sequence as LOADING, beginning here. */
     public CreateSequence begin(CreateSequence create) {
-        SequenceOptions said = create.options();
         return new CreateSequence(
-                create.name(),
-                false,
-                new SequenceOptions(
-                        said.dataType(),
-                        value,
-                        said.increment(),
-                        said.minValue(),
-                        said.maxValue(),
-                        said.cycle(),
-                        said.cache(),
-                        said.ordered(),
-                        said.keepKeysSeconds(),
-                        said.accounts(),
-                        said.numbering()));
+                create.name(), false, create.options().withStart(value).withLoading(true));
     }
 }

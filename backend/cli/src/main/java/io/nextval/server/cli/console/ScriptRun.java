@@ -86,8 +86,14 @@ public final class ScriptRun {
             if (dump == null) {
                 return run(text, name);
             }
+            long failedBefore = failed;
             boolean more = run(dump, name);
-            if (failed == 0) {
+            if (failed > failedBefore || session.isCancelled()) {
+                session.output()
+                        .printError(
+                                "HINT:  the dump is not loaded completely, and nextval sql loads one only into an empty cluster. To load the rest, run: nextval import --from "
+                                        + (name == null ? "FILE" : name));
+            } else {
                 session.output()
                         .printError(
                                 "NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));

@@ -1,7 +1,5 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.sql.QualifiedName;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -15,6 +13,7 @@ import java.util.Map;
  * accounts.
  */
 final class ClusterImport {
+
     private ClusterImport() {}
 
     /**
@@ -38,46 +37,29 @@ final class ClusterImport {
             TargetCluster cluster,
             ImportOptions options)
             throws SQLException, IOException {
-        Map<QualifiedName, CounterImport> counters = records.readCounters(options);
-        Map<QualifiedName, String> refusals =
-                new HashMap<>(
-                        RecordCheck.refusals(
-                                records, target, name -> cluster.schema().equals(name.schema())));
+        Map<String, SequenceLoad> loads = records.loads(options);
+        Map<String, String> refusals = new HashMap<>();
+        RecordCheck.refusals(records, target, name -> cluster.schema().equals(name.schema()))
+                .forEach((name, why) -> refusals.put(name.name(), why));
         refusals.putAll(records.refusals());
         List<Outcome> outcomes =
-                Importer.write(
-                        findings,
-                        new Importer(cluster, options, records.definitions(), refusals, counters));
+                Importer.write(findings, new Importer(cluster, options, refusals, loads));
         if (options.dryRun()) {
             return outcomes;
         }
-        Map<QualifiedName, Outcome> imported = new HashMap<>();
-        outcomes.forEach(
-                outcome ->
-                        imported.put(new QualifiedName(cluster.schema(), outcome.name()), outcome));
-        outcomes.addAll(RecordCopy.copy(records, target, imported, counters));
-        try {
-            for (String sql :
-                    records.quotas(
-                            name ->
-                                    imported.containsKey(name)
-                                            && imported.get(name).kind() == Outcome.Kind.CREATED)) {
-                cluster.execute(sql);
-            }
-        } catch (SQLException e) {
-            outcomes.add(remark("quotas", Outcome.Kind.FAILED, SourceReader.reason(e)));
-        }
+        outcomes.addAll(RecordCopy.copy(records, target, loads.values()));
         if (records.keysDenied()) {
             outcomes.add(
-                    remark(
+                    new Outcome(
                             "keys",
+                            "keys",
+                            null,
+                            null,
+                            null,
                             Outcome.Kind.LEFT_ALONE,
+                            null,
                             "only a superuser of the source can read them"));
         }
         return outcomes;
-    }
-
-    private static Outcome remark(String what, Outcome.Kind kind, String detail) {
-        return new Outcome(what, what, null, null, null, kind, null, detail);
     }
 }

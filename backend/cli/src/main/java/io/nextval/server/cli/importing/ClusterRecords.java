@@ -4,10 +4,13 @@ import io.nextval.server.cli.backup.AccountPages;
 import io.nextval.server.cli.backup.CounterDump;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.KeyPages;
+import io.nextval.server.cli.backup.Position;
 import io.nextval.server.cli.backup.RenamedException;
 import io.nextval.server.cli.backup.TransferMark;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
@@ -17,17 +20,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** What an import takes from another Nextval cluster besides the positions of its sequences. */
@@ -48,13 +52,12 @@ final class ClusterRecords implements Records, AutoCloseable {
     /** By the names there. */
     private final Map<QualifiedName, Pair> pairs = new LinkedHashMap<>();
 
-    private final Map<String, SequenceDefinition> definitions = new HashMap<>();
     private boolean keysDenied;
 
     /** A dump of the sequences that have counters, so that each reading finds the same. */
     private @Nullable Path counterDump;
 
-    private final Map<QualifiedName, String> refusals = new HashMap<>();
+    private final Map<String, String> refusals = new HashMap<>();
 
     /**
      * @param schema where the sequences go
@@ -73,20 +76,62 @@ final class ClusterRecords implements Records, AutoCloseable {
                                     new QualifiedName(schema, sequence.name()),
                                     sequence,
                                     definition));
-                    definitions.put(sequence.source(), definition);
                 }
             }
         }
     }
 
-    /** Reads the counters of the source, and returns their imports by the names here. */
-    Map<QualifiedName, CounterImport> readCounters(ImportOptions options)
-            throws SQLException, IOException {
+    /** Reads the counters and quotas of the source, and returns the loads by the names here. */
+    Map<String, SequenceLoad> loads(ImportOptions options) throws SQLException, IOException {
+        Map<QualifiedName, DumpedCounters> counters = readCounters();
+        Map<String, SequenceLoad> loads = new LinkedHashMap<>();
+        for (Pair pair : pairs.values()) {
+            SourceSequence sequence = pair.sequence();
+            BigInteger last = sequence.last();
+            Position position =
+                    Position.of(
+                            pair.definition(),
+                            (last == null ? sequence.next() : last).longValueExact(),
+                            last != null,
+                            options.margin());
+            if (position.cut() && !pair.hasCounters()) {
+                refusals.put(sequence.name(), Importer.marginBeyond(sequence, options.margin()));
+            }
+            SequenceLoad load =
+                    new SequenceLoad(
+                            sequence.source(),
+                            last,
+                            pair.here(),
+                            withCache(pair.definition(), options.cache()),
+                            position,
+                            counters.get(pair.here()),
+                            options);
+            if (pair.definition().loading()) {
+                load.leaveUnfinished();
+            }
+            loads.put(sequence.name(), load);
+        }
+        readQuotas(loads);
+        return loads;
+    }
+
+    /** The definition with the CACHE that the user asked for, if it can have one. */
+    private static SequenceDefinition withCache(SequenceDefinition original, int cache) {
+        if (cache == 0 || original.accounts() || !original.numbering().isNone()) {
+            return original;
+        }
+        try {
+            return SequenceOptions.of(original).withCache(cache).resolve();
+        } catch (SqlException e) {
+            throw new IllegalArgumentException("CACHE " + cache + " is invalid", e);
+        }
+    }
+
+    private Map<QualifiedName, DumpedCounters> readCounters() throws SQLException, IOException {
         Map<QualifiedName, Pair> withCounters = new LinkedHashMap<>(pairs);
         withCounters.values().removeIf(pair -> !pair.hasCounters());
-        Map<QualifiedName, CounterImport> imports = new HashMap<>();
         if (withCounters.isEmpty()) {
-            return imports;
+            return Map.of();
         }
         Path file = Files.createTempFile("nextval-counters-", ".sql");
         file.toFile().deleteOnExit();
@@ -101,23 +146,13 @@ final class ClusterRecords implements Records, AutoCloseable {
             problem = "only a superuser of the source can read its counters";
         }
         Map<QualifiedName, DumpedCounters> dumped =
-                new DumpRecords(file, StandardCharsets.UTF_8).counters(name -> true);
+                new DumpRecords(file, StandardCharsets.UTF_8).survey(name -> true).counters();
         for (Pair pair : withCounters.values()) {
-            DumpedCounters counters = dumped.get(pair.here());
-            if (counters == null) {
-                refusals.put(pair.here(), problem);
-            } else {
-                imports.put(
-                        pair.here(),
-                        new CounterImport(
-                                pair.sequence().source(),
-                                pair.here(),
-                                pair.definition(),
-                                counters,
-                                options));
+            if (!dumped.containsKey(pair.here())) {
+                refusals.put(pair.here().name(), problem);
             }
         }
-        return imports;
+        return dumped;
     }
 
     private void dumpCounters(Map<QualifiedName, Pair> sequences, Path file)
@@ -143,8 +178,8 @@ final class ClusterRecords implements Records, AutoCloseable {
         }
     }
 
-    /** Why {@link #readCounters} could not read sequences, by their names here. */
-    Map<QualifiedName, String> refusals() {
+    /** Why sequences cannot be imported, by their names here; complete after {@link #loads}. */
+    Map<String, String> refusals() {
         return refusals;
     }
 
@@ -153,11 +188,6 @@ final class ClusterRecords implements Records, AutoCloseable {
         if (counterDump != null) {
             Files.deleteIfExists(counterDump);
         }
-    }
-
-    /** All options of the sequences, by {@link Finding#source}. */
-    Map<String, SequenceDefinition> definitions() {
-        return definitions;
     }
 
     /** Whether the source's user may not read its keys; those of accounts come all the same. */
@@ -204,22 +234,20 @@ final class ClusterRecords implements Records, AutoCloseable {
         RenamedException.check(source, start);
     }
 
-    /** The statements that give sequences here the quotas that they have there. */
-    List<String> quotas(Predicate<QualifiedName> wanted) throws SQLException {
-        List<String> statements = new ArrayList<>();
+    private void readQuotas(Map<String, SequenceLoad> loads) throws SQLException {
         try (java.sql.Statement query = source.createStatement();
                 ResultSet rows =
                         query.executeQuery(
                                 "SELECT schema, name, keys_quota, accounts_quota FROM nextval.sequence_usage WHERE keys_quota <> 'default' OR accounts_quota <> 'default'")) {
             while (rows.next()) {
                 Pair pair = pairs.get(new QualifiedName(rows.getString(1), rows.getString(2)));
-                if (pair != null && wanted.test(pair.here())) {
-                    statements.add(
-                            new AlterSequenceQuota(
+                if (pair != null) {
+                    Objects.requireNonNull(loads.get(pair.here().name()))
+                            .add(
+                                    new AlterSequenceQuota(
                                             pair.here(),
                                             limit(rows.getString(3)),
-                                            limit(rows.getString(4)))
-                                    .toSql());
+                                            limit(rows.getString(4))));
                 }
             }
         } catch (SQLException e) {
@@ -227,7 +255,6 @@ final class ClusterRecords implements Records, AutoCloseable {
                 throw e;
             }
         }
-        return statements;
     }
 
     private static long limit(String text) {

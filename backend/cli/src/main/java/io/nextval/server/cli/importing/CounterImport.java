@@ -3,8 +3,8 @@ package io.nextval.server.cli.importing;
 import io.nextval.server.cli.backup.CounterPages;
 import io.nextval.server.cli.backup.CounterPositions;
 import io.nextval.server.cli.backup.CounterSettings;
-import io.nextval.server.cli.backup.Definitions;
-import io.nextval.sql.Days;
+import io.nextval.server.command.AdvanceCountersCommand;
+import io.nextval.server.command.CounterChoice;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
@@ -17,11 +17,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Imports one sequence that has counters: {@link #bring} before its keys and accounts are copied,
- * and {@link #finish} after that.
+ * Imports the counters of one sequence, for {@link SequenceLoad}: {@link #advance} before its
+ * accounts are copied, and {@link #close} before its keys are.
  *
  * <p>Counters only move forward, through ADVANCE COUNTERS. The source may have used any counter
  * after it was read, so one that it does not list counts as being at the end of its margin. New
@@ -31,7 +33,6 @@ final class CounterImport {
     /** Begins the remark of an outcome that has left NEW COUNTERS SKIP in effect. */
     static final String SKIP_REMARK = "; new counters skip ";
 
-    private final String source;
     private final QualifiedName name;
     private final SequenceDefinition definition;
     private final DumpedCounters dumped;
@@ -41,78 +42,67 @@ final class CounterImport {
     private CounterSettings before = CounterSettings.NONE;
 
     private long moved;
-    private long closed;
+    private boolean closed;
+
+    /** The counters whose periods only the cluster has closed. */
+    private final Set<CounterChoice> leftOut = new HashSet<>();
+
+    private final List<String> refusals = new ArrayList<>();
 
     CounterImport(
-            String source,
             QualifiedName name,
             SequenceDefinition definition,
             DumpedCounters dumped,
             ImportOptions options) {
-        this.source = source;
+
         this.name = name;
         this.definition = definition;
         this.dumped = dumped;
         this.options = options;
     }
 
-    /**
-     * Creates the sequence unless it exists, and moves its counters.
-     *
-     * @param create the statement that creates it
-     * @param more the statements that only a sequence of this import gets, such as its grants
-     */
-    Outcome bring(Connection cluster, String create, List<String> more) throws SQLException {
-        SequenceDefinition here = Definitions.of(cluster, name);
+    /** Why the counters cannot be imported; null if they can. */
+    @Nullable String problem(Connection cluster, @Nullable SequenceDefinition here)
+            throws SQLException {
         String problem = here == null ? null : problem(here);
-        if (problem != null) {
-            return outcome(Outcome.Kind.FAILED, problem);
-        } else if (!readSettings(cluster)) {
-            return outcome(
-                    Outcome.Kind.FAILED, "only a superuser of the cluster can import counters");
-        } else if (here == null && options.dryRun()) {
-            return outcome(Outcome.Kind.WOULD_CREATE, remark());
-        } else if (here == null) {
-            execute(cluster, create);
-            alter(cluster, AlterCounters.Setting.QUOTA, CounterSettings.QUOTA_WHILE_LOADING);
-            before = new CounterSettings(Days.NONE, 0, CounterSettings.QUOTA_WHILE_LOADING);
-        }
-        if (isBeingLoaded()) {
-            for (String sql : more) {
-                execute(cluster, sql);
-            }
-        }
+        return problem != null || readSettings(cluster)
+                ? problem
+                : "only a superuser of the cluster can import counters";
+    }
+
+    /** Moves the counters of the sequence, and returns whether the import changes anything. */
+    boolean advance(Connection cluster, SequenceDefinition here) throws SQLException {
         // First, so that no counter that a client creates from now on can be missed.
         if (skip() > before.skip()) {
             alter(cluster, AlterCounters.Setting.NEW_COUNTERS_SKIP, skip());
         }
-        advanceDumped(cluster, advanceOwn(cluster, here == null ? definition : here));
-        boolean changed = moved > 0 || skip() > before.skip() || closesMore();
-        Outcome.Kind kind =
-                here == null
-                        ? Outcome.Kind.CREATED
-                        : !changed
-                                ? Outcome.Kind.LEFT_ALONE
-                                : options.dryRun()
-                                        ? Outcome.Kind.WOULD_MOVE_ON
-                                        : Outcome.Kind.MOVED_ON;
-        return outcome(kind, remark());
+        advanceDumped(cluster, advanceOwn(cluster, here));
+        return moved > 0 || skip() > before.skip() || closesMore();
+    }
+
+    /** Why the cluster has refused some of the positions. */
+    List<String> refusals() {
+        return refusals;
     }
 
     /**
-     * Closes what the source has closed, which frees counters without accounts, and sets the quota.
+     * Whether the accounts of a counter are not wanted, because the cluster has closed its period.
      */
-    void finish(Connection cluster) throws SQLException {
-        if (closesMore()) {
+    boolean leavesOut(CounterChoice counter) {
+        return leftOut.contains(counter);
+    }
+
+    /** Closes what the source has closed, once. That frees the counters that have no accounts. */
+    void close(Connection cluster) throws SQLException {
+        if (!closed && closesMore()) {
+            closed = true;
             alter(cluster, AlterCounters.Setting.CLOSE_BEFORE, dumped.settings().closedBefore());
-        }
-        if (isBeingLoaded()) {
-            alter(cluster, AlterCounters.Setting.QUOTA, dumped.settings().quota());
         }
     }
 
-    private boolean isBeingLoaded() {
-        return before.quota() == CounterSettings.QUOTA_WHILE_LOADING;
+    /** The statement that sets the source's QUOTA COUNTERS. */
+    AlterCounters quota() {
+        return new AlterCounters(name, AlterCounters.Setting.QUOTA, dumped.settings().quota());
     }
 
     private boolean closesMore() {
@@ -214,10 +204,11 @@ final class CounterImport {
         List<AdvanceCounters.Position> all = dumped.positions();
         List<AdvanceCounters.Position> targets = new ArrayList<>();
         for (int i = done.nextClearBit(0); i < all.size(); i = done.nextClearBit(i + 1)) {
-            if (isClosed(before, all.get(i))) {
-                closed++;
-            } else {
-                targets.add(target(all.get(i)));
+            AdvanceCounters.Position counter = all.get(i);
+            if (!isClosed(before, counter)) {
+                targets.add(target(counter));
+            } else if (!isClosed(dumped.settings(), counter)) {
+                leftOut.add(AdvanceCountersCommand.choice(counter));
             }
             if (targets.size() == AdvanceCounters.POSITIONS_MAX) {
                 advance(cluster, targets);
@@ -230,7 +221,11 @@ final class CounterImport {
     private void advance(Connection cluster, List<AdvanceCounters.Position> targets)
             throws SQLException {
         for (String sql : CounterPositions.statements(name, targets)) {
-            execute(cluster, sql);
+            try {
+                execute(cluster, sql);
+            } catch (SQLException e) {
+                refusals.add(TargetCluster.refusal(e));
+            }
         }
         moved += targets.size();
     }
@@ -242,26 +237,20 @@ final class CounterImport {
 
     private void execute(Connection cluster, String sql) throws SQLException {
         if (!options.dryRun()) {
-            try (java.sql.Statement statement = cluster.createStatement()) {
-                statement.execute(sql);
-            }
+            TargetCluster.execute(cluster, sql);
         }
     }
 
-    private String remark() {
+    String remark() {
         int count = dumped.positions().size();
         long skip = Math.max(skip(), before.skip());
         return count
                 + (count == 1 ? " counter" : " counters")
-                + (closed == 0
+                + (leftOut.isEmpty()
                         ? ""
                         : ", "
-                                + closed
+                                + leftOut.size()
                                 + " left out because their periods are closed in the cluster")
                 + (skip == 0 ? "" : SKIP_REMARK + skip + " values");
-    }
-
-    Outcome outcome(Outcome.Kind kind, String detail) {
-        return new Outcome(source, name.name(), null, null, null, kind, null, detail);
     }
 }

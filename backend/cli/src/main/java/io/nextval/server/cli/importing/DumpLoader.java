@@ -6,11 +6,11 @@ import io.nextval.server.text.TextFile;
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
-import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateSequence;
 import io.nextval.sql.statement.CreateUser;
@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,7 +42,7 @@ import java.util.function.Supplier;
  * Loads what {@code nextval dump} wrote into a cluster that may be in use. What is missing is made
  * as the dump says. A sequence that is there is moved on if it is behind, and keeps its options,
  * owner, privileges and comment; if its keys or accounts conflict with the dump's, it is not
- * touched. Users and schemas that are there stay as they are.
+ * touched. Users and schemas that are there stay as they are, see {@link DumpedAccess}.
  *
  * <p>Sequences are brought side by side, each by one connection, since a cluster does many things
  * at once in little more time than one. What is no sequence waits for all that came before it.
@@ -53,37 +52,41 @@ public final class DumpLoader implements AutoCloseable {
     private static final int UNDER_WAY_MAX = 1_000;
 
     private final ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
-    private final List<Connection> connections = new ArrayList<>();
+    private final Connection first;
     private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
-    private final Queue<CompletableFuture<@Nullable Outcome>> underWay = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Outcome>> underWay = new ArrayDeque<>();
     private final List<String> schemas;
     private final ReadOptions reading;
     private final ImportOptions options;
     private final List<Outcome> outcomes = new ArrayList<>();
     private @Nullable DumpedSequence sequence;
 
-    private final Map<QualifiedName, Outcome> imported = new ConcurrentHashMap<>();
+    /** The loads that wait for their keys and accounts. */
+    private final List<SequenceLoad> waiting = new ArrayList<>();
 
     /** Why sequences that are here must be left alone. */
-    private Map<QualifiedName, String> refusals = Map.of();
+    private final Map<QualifiedName, String> refusals;
 
-    private Map<QualifiedName, DumpedCounters> counters = Map.of();
-    private final Map<QualifiedName, CounterImport> counterImports = new ConcurrentHashMap<>();
+    private final DumpRecords.Survey survey;
+    private final DumpedAccess access;
 
     private volatile boolean lost;
 
     private DumpLoader(
-            Supplier<Connection> cluster,
+            DumpRecords records,
+            List<Connection> connections,
             List<String> schemas,
             ReadOptions reading,
-            ImportOptions options) {
-        for (int i = 0; i < CONNECTIONS; i++) {
-            connections.add(cluster.get());
-        }
-        idle.addAll(connections);
+            ImportOptions options)
+            throws IOException, SQLException {
+        this.first = connections.get(0);
+        this.idle.addAll(connections);
         this.schemas = schemas;
         this.reading = reading;
         this.options = options;
+        this.survey = records.survey(this::isWanted);
+        this.refusals = RecordCheck.refusals(records, first, this::isWanted);
+        this.access = new DumpedAccess(first, records.clusterId(), options.privileges());
     }
 
     /**
@@ -101,30 +104,47 @@ public final class DumpLoader implements AutoCloseable {
             Supplier<Connection> cluster,
             ImportOptions options)
             throws IOException, SQLException {
-        try (DumpLoader loader = new DumpLoader(cluster, schemas, reading, options)) {
-            DumpRecords records = new DumpRecords(dump, encoding);
-            loader.counters = records.counters(loader::isWanted);
-            Connection first = loader.connections.get(0);
-            loader.refusals = RecordCheck.refusals(records, first, loader::isWanted);
-            try (BufferedReader text = TextFile.open(dump, encoding)) {
+        DumpRecords records = new DumpRecords(dump, encoding);
+        List<Connection> connections = new ArrayList<>();
+        try {
+            while (connections.size() < CONNECTIONS) {
+                connections.add(cluster.get());
+            }
+            try (DumpLoader loader =
+                            new DumpLoader(records, connections, schemas, reading, options);
+                    BufferedReader text = TextFile.open(dump, encoding)) {
                 loader.read(text);
+                loader.copy(records);
+                return loader.outcomes;
             }
-            if (!options.dryRun() && !loader.lost) {
-                loader.outcomes.addAll(
-                        RecordCopy.copy(records, first, loader.imported, loader.counterImports));
+        } finally {
+            for (Connection connection : connections) {
+                connection.close();
             }
-            return loader.outcomes;
+        }
+    }
+
+    private void copy(DumpRecords records) {
+        if (lost && !waiting.isEmpty()) {
+            outcomes.add(
+                    new Outcome(
+                            "keys and accounts",
+                            "",
+                            null,
+                            null,
+                            null,
+                            Outcome.Kind.NOT_TRIED,
+                            null,
+                            ""));
+        } else if (!options.dryRun() && !lost) {
+            outcomes.addAll(RecordCopy.copy(records, first, waiting));
         }
     }
 
     private void read(BufferedReader dump) throws IOException {
         StatementReader statements = new StatementReader(dump);
         for (String sql = statements.next(); sql != null; sql = statements.next()) {
-            try {
-                take(parse(sql, statements), sql);
-            } catch (SqlException e) {
-                throw unreadable(statements, e);
-            }
+            take(parse(sql, statements));
         }
         bringSequence();
         settle(0);
@@ -147,31 +167,35 @@ public final class DumpLoader implements AutoCloseable {
                 e);
     }
 
-    /** The statements about a sequence follow the one that makes it. */
-    private void take(Statement statement, String sql) throws SqlException {
+    /** The statements about a sequence follow the one that creates it, and precede all records. */
+    private void take(Statement statement) throws IOException {
         if (statement instanceof CreateSequence create) {
             bringSequence();
             sequence = new DumpedSequence(create);
         } else if (statement instanceof CreateUser create) {
-            run("user " + create.name(), create.name(), sql);
+            run("user " + create.name(), create.name(), statement);
         } else if (statement instanceof CreateSchema create) {
             if (isWanted(create.name())) {
-                run("schema " + create.name(), create.name(), sql);
+                run("schema " + create.name(), create.name(), statement);
             }
         } else if (statement instanceof Grant grant
                 && grant.target() instanceof Grant.Schemas target) {
             String name = target.names().get(0);
             if (isWanted(name)) {
-                run("privileges on schema " + name, name, sql);
+                run("privileges on schema " + name, name, statement);
             }
-        } else if (statement instanceof GrantMonitor) {
-            run("members of " + GrantMonitor.ROLE, GrantMonitor.ROLE, sql);
+        } else if (statement instanceof GrantMonitor grant) {
+            run(
+                    "role " + GrantMonitor.ROLE + " of user " + grant.members().get(0).name(),
+                    GrantMonitor.ROLE,
+                    statement);
         } else if (statement instanceof AddKeys
                 || statement instanceof AddAccounts
-                || statement instanceof AdvanceCounters) {
+                || statement instanceof AdvanceCounters
+                || (statement instanceof AlterSequence alter && alter.options().start() == null)) {
             bringSequence();
         } else if (sequence != null && !(statement instanceof AlterCounters)) {
-            sequence.add(statement, sql);
+            sequence.add(statement);
         }
     }
 
@@ -184,91 +208,104 @@ public final class DumpLoader implements AutoCloseable {
                 && reading.wanted().test(name.name());
     }
 
-    private void bringSequence() {
+    private void bringSequence() throws IOException {
         DumpedSequence next = sequence;
         sequence = null;
-        if (next == null || !isWanted(next.qualifiedName())) {
+        if (next == null || !isWanted(next.name())) {
             return;
         }
+        SequenceLoad load;
+        try {
+            load = next.load(survey, access, options);
+        } catch (SqlException e) {
+            throw new IOException(
+                    "the definition of sequence "
+                            + next.name().toSql()
+                            + " is invalid: "
+                            + e.getMessage(),
+                    e);
+        }
+        boolean waits = load.counters() != null || survey.withRecords().contains(load.name());
+        if (waits) {
+            waiting.add(load);
+        }
         settle(UNDER_WAY_MAX);
-        underWay.add(CompletableFuture.supplyAsync(() -> bring(next), threads));
+        underWay.add(CompletableFuture.supplyAsync(() -> bring(load, waits), threads));
     }
 
     /** There are as many connections as threads, so one is always idle here. */
-    private Outcome bring(DumpedSequence next) {
+    private Outcome bring(SequenceLoad load, boolean waits) {
         if (lost) {
-            return next.outcome(options.margin(), Outcome.Kind.NOT_TRIED, "");
+            return load.outcome(Outcome.Kind.NOT_TRIED, "");
         }
-        QualifiedName name = next.qualifiedName();
         Connection cluster = idle.remove();
         try {
-            String refusal = refusals.get(name);
+            String refusal = refusals.get(load.name());
             if (refusal != null) {
                 String cause =
-                        NumberingConflict.between(Definitions.of(cluster, name), next.definition());
-                return next.outcome(
-                        options.margin(), Outcome.Kind.FAILED, cause == null ? refusal : cause);
+                        NumberingConflict.between(
+                                Definitions.of(cluster, load.name()), load.definition());
+                return load.outcome(Outcome.Kind.FAILED, cause == null ? refusal : cause);
             }
-            DumpedCounters dumped = counters.get(name);
-            Outcome outcome;
-            if (dumped == null) {
-                outcome = next.bring(cluster, options);
-            } else {
-                CounterImport counterImport = next.counterImport(dumped, options);
-                counterImports.put(name, counterImport);
-                outcome = next.bring(cluster, counterImport);
+            Outcome outcome = load.bring(cluster);
+            if (!waits && load.arrived() && !options.dryRun()) {
+                load.finish(cluster);
             }
-            imported.put(name, outcome);
             return outcome;
         } catch (SQLException e) {
-            return next.outcome(options.margin(), Outcome.Kind.FAILED, reason(e));
+            return load.failed(reason(e));
         } finally {
             idle.add(cluster);
         }
     }
 
-    private Outcome failed(String source, String name, SQLException e) {
-        return new Outcome(source, name, null, null, null, Outcome.Kind.FAILED, null, reason(e));
-    }
-
     /** Waits until no more than so many are under way. */
     private void settle(int most) {
         while (underWay.size() > most) {
-            Outcome outcome = underWay.remove().join();
-            if (outcome != null) {
-                outcomes.add(outcome);
-            }
+            outcomes.add(underWay.remove().join());
         }
     }
 
-    /** Makes what is no sequence; only a failure is told. */
-    private void run(String source, String name, String sql) {
+    /** Runs a statement about a user or a schema; only a failure or an omission is reported. */
+    private void run(String source, String name, Statement statement) throws IOException {
         bringSequence();
         settle(0);
-        if (options.dryRun() || lost) {
+        if (access.has(statement)) {
+            return;
+        } else if (!access.allows(statement)) {
+            outcomes.add(
+                    new Outcome(
+                            source,
+                            name,
+                            null,
+                            null,
+                            null,
+                            Outcome.Kind.LEFT_ALONE,
+                            null,
+                            DumpedAccess.WITHHELD));
             return;
         }
-        try (java.sql.Statement statement = connections.get(0).createStatement()) {
-            statement.execute(sql);
+        Statement possible = access.withoutMissingUsers(statement);
+        try {
+            if (possible != null && !options.dryRun() && !lost) {
+                TargetCluster.execute(first, possible.toSql());
+            }
         } catch (SQLException e) {
-            outcomes.add(failed(source, name, e));
+            outcomes.add(
+                    new Outcome(
+                            source, name, null, null, null, Outcome.Kind.FAILED, null, reason(e)));
         }
     }
 
-    /** What came behind a lost cluster would wait for the whole retry timeout each time. */
     private String reason(SQLException e) {
-        String state = String.valueOf(e.getSQLState());
-        if (state.startsWith("08") || SqlState.NO_ANSWER.equals(state)) {
+        if (TargetCluster.isLost(e)) {
             lost = true;
         }
-        return SourceReader.reason(e) + " (" + state + ")";
+        return TargetCluster.shown(e);
     }
 
     @Override
-    public void close() throws SQLException {
+    public void close() {
         threads.shutdownNow();
-        for (Connection connection : connections) {
-            connection.close();
-        }
     }
 }

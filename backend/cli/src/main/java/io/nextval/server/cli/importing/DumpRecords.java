@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.QualifiedName;
@@ -7,6 +8,7 @@ import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
 import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.Statement;
 
 import org.jspecify.annotations.Nullable;
@@ -17,30 +19,68 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The keys, accounts and counters in a dump of Nextval. */
 record DumpRecords(Path dump, @Nullable Charset encoding) implements Records {
-    /** The positions and settings of the wanted sequences that have counters. */
-    Map<QualifiedName, DumpedCounters> counters(Predicate<QualifiedName> wanted)
-            throws IOException {
-        Map<QualifiedName, DumpedCounters> all = new HashMap<>();
+
+    /**
+     * What a load must know of the wanted sequences before it begins.
+     *
+     * @param counters the positions and settings of those that have counters
+     * @param withRecords those that have keys or accounts
+     * @param endedLater those whose LOADING a statement of its own ends
+     */
+    record Survey(
+            Map<QualifiedName, DumpedCounters> counters,
+            Set<QualifiedName> withRecords,
+            Set<QualifiedName> endedLater) {}
+
+    Survey survey(Predicate<QualifiedName> wanted) throws IOException {
+        Survey survey = new Survey(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        Map<QualifiedName, DumpedCounters> all = survey.counters();
         try (BufferedReader text = TextFile.open(dump, encoding)) {
             StatementReader statements = new StatementReader(text);
             for (String sql = statements.next(); sql != null; sql = statements.next()) {
-                Statement statement =
-                        sql.contains(" COUNTERS ") || sql.contains(" CLOSE BEFORE ")
-                                ? DumpLoader.parse(sql, statements)
-                                : null;
+                // Spares the parser most other statements.
+                boolean matters =
+                        sql.contains(" COUNTERS ")
+                                || sql.contains(" CLOSE BEFORE ")
+                                || sql.contains(" ADD ")
+                                || sql.contains(" NO LOADING");
+                Statement statement = matters ? DumpLoader.parse(sql, statements) : null;
                 if (statement instanceof AdvanceCounters advance && wanted.test(advance.name())) {
                     all.computeIfAbsent(advance.name(), name -> new DumpedCounters()).add(advance);
                 } else if (statement instanceof AlterCounters alter && wanted.test(alter.name())) {
                     all.computeIfAbsent(alter.name(), name -> new DumpedCounters()).add(alter);
+                } else if (statement instanceof AddKeys keys) {
+                    survey.withRecords().add(keys.name());
+                } else if (statement instanceof AddAccounts accounts) {
+                    survey.withRecords().add(accounts.name());
+                } else if (statement instanceof AlterSequence alter
+                        && alter.options().start() == null) {
+                    survey.endedLater().add(alter.name());
                 }
             }
         }
-        return all;
+        return survey;
+    }
+
+    /** The id of the cluster of which the dump was taken; empty if it does not say. */
+    String clusterId() throws IOException {
+        try (BufferedReader text = TextFile.open(dump, encoding)) {
+            for (String line = text.readLine();
+                    line != null && line.startsWith("--");
+                    line = text.readLine()) {
+                if (line.startsWith(DumpMarks.CLUSTER)) {
+                    return line.substring(DumpMarks.CLUSTER.length()).strip();
+                }
+            }
+        }
+        return "";
     }
 
     @Override

@@ -1,11 +1,7 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.importing.script.Dump;
-import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -34,28 +30,24 @@ public final class Importer {
 
     private final TargetCluster cluster;
     private final ImportOptions options;
-    private final Map<String, SequenceDefinition> originals;
-    private final Map<QualifiedName, String> refusals;
-    private final Map<QualifiedName, CounterImport> counters;
+    private final Map<String, String> refusals;
+    private final Map<String, SequenceLoad> loads;
     private boolean lost;
 
     Importer(TargetCluster cluster, ImportOptions options) {
-        this(cluster, options, Map.of(), Map.of(), Map.of());
+        this(cluster, options, Map.of(), Map.of());
     }
 
     /**
-     * @param originals all options of a Nextval source's sequences, by {@link Finding#source}
-     * @param refusals why sequences that are here must be left alone
-     * @param counters the imports of those that have counters, by their names here
+     * @param refusals why sequences must be left alone, by their names here
+     * @param loads the imports of a Nextval source's sequences, by their names here
      */
     Importer(
             TargetCluster cluster,
             ImportOptions options,
-            Map<String, SequenceDefinition> originals,
-            Map<QualifiedName, String> refusals,
-            Map<QualifiedName, CounterImport> counters) {
-        this.counters = counters;
-        this.originals = originals;
+            Map<String, String> refusals,
+            Map<String, SequenceLoad> loads) {
+        this.loads = loads;
         this.refusals = refusals;
         this.cluster = cluster;
         this.options = options;
@@ -154,27 +146,26 @@ public final class Importer {
         try {
             return bring((SourceSequence) finding);
         } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
-            // Each further one would wait for the whole retry timeout.
-            lost = state.startsWith("08") || SqlState.NO_ANSWER.equals(state);
-            return Outcome.failed(finding, null, SourceReader.reason(e) + " (" + state + ")");
+            lost = TargetCluster.isLost(e);
+            return Outcome.failed(finding, null, TargetCluster.shown(e));
         }
     }
 
     private Outcome bring(SourceSequence sequence) throws SQLException {
         BigInteger target = sequence.target(options.margin());
-        QualifiedName name = new QualifiedName(cluster.schema(), sequence.name());
-        String refusal = refusals.get(name);
-        CounterImport counterImport = counters.get(name);
-        if (refusal == null && counterImport != null) {
-            return cluster.bring(counterImport, sequence, originals.get(sequence.source()));
+        String refusal = refusals.get(sequence.name());
+        SequenceLoad load = loads.get(sequence.name());
+        if (refusal == null && load != null) {
+            return load.bring(cluster.connection());
         }
         Place place = cluster.place(sequence.name());
         if (refusal != null) {
-            return Outcome.failed(
-                    sequence,
-                    place,
-                    Objects.requireNonNullElse(numberingConflict(sequence), refusal));
+            String conflict =
+                    load == null
+                            ? null
+                            : NumberingConflict.between(
+                                    cluster.definition(sequence.name()), load.definition());
+            return Outcome.failed(sequence, place, Objects.requireNonNullElse(conflict, refusal));
         } else if (place == null) {
             String problem = problem(sequence, target);
             if (!problem.isEmpty()) {
@@ -185,7 +176,7 @@ public final class Importer {
                         sequence, null, target, Outcome.Kind.WOULD_CREATE, sequence.note());
             }
             try {
-                cluster.create(sequence, target, options.cache(), originals.get(sequence.source()));
+                cluster.create(sequence, target, options.cache());
                 keepStart(sequence, target);
                 return Outcome.of(sequence, null, target, Outcome.Kind.CREATED, sequence.note());
             } catch (SQLException e) {
@@ -198,15 +189,23 @@ public final class Importer {
                 }
             }
         }
-        return existing(sequence, target, place);
+        String conflict = NumberingConflict.between(cluster.definition(sequence.name()), null);
+        if (conflict != null) {
+            return Outcome.failed(sequence, place, conflict);
+        }
+        Outcome outcome = moveOn(sequence, target, place);
+        if (outcome.kind() == Outcome.Kind.LEFT_ALONE
+                && BigInteger.valueOf(place.start()).equals(target)
+                && !options.dryRun()) {
+            // An import that made it was lost before it could say where RESTART begins.
+            keepStart(sequence, target);
+        }
+        return outcome;
     }
 
     /** Moves one on that is here, if it is behind the target. */
-    Outcome existing(SourceSequence sequence, BigInteger target, Place before) throws SQLException {
-        String conflict = numberingConflict(sequence);
-        if (conflict != null) {
-            return Outcome.failed(sequence, before, conflict);
-        } else if (!sequence.increment().equals(BigInteger.valueOf(before.increment()))) {
+    Outcome moveOn(SourceSequence sequence, BigInteger target, Place before) throws SQLException {
+        if (!sequence.increment().equals(BigInteger.valueOf(before.increment()))) {
             return Outcome.failed(
                     sequence,
                     before,
@@ -217,10 +216,7 @@ public final class Importer {
                             + " in the source; make them equal");
         }
         if (!before.isBehind(target)) {
-            if (BigInteger.valueOf(before.start()).equals(target) && !options.dryRun()) {
-                // An import that made it was lost before it could say where RESTART begins.
-                keepStart(sequence, target);
-            }
+
             return Outcome.of(sequence, before, before.next(), Outcome.Kind.LEFT_ALONE, "");
         }
         String problem = problem(sequence, target, before);
@@ -247,11 +243,6 @@ public final class Importer {
             after = now;
         }
         return Outcome.of(sequence, before, after.next(), Outcome.Kind.MOVED_ON, "");
-    }
-
-    private @Nullable String numberingConflict(SourceSequence sequence) throws SQLException {
-        return NumberingConflict.between(
-                cluster.definition(sequence.name()), originals.get(sequence.source()));
     }
 
     /** A sequence is made with its next value for START, so that nobody can draw one before it. */
@@ -290,23 +281,27 @@ public final class Importer {
 
     /** Why a sequence cannot be made with this start; empty if it can. */
     private String problem(SourceSequence sequence, BigInteger target) {
-        if (sequence.increment().abs().compareTo(LONG_MAX) > 0) {
+        if (sequence.increment().bitLength() >= Long.SIZE) {
             return "INCREMENT " + sequence.increment() + " does not fit into 64 bits";
         }
-        if (target.abs().compareTo(LONG_MAX) > 0) {
+        if (target.bitLength() >= Long.SIZE) {
             return "its next value " + target + " does not fit into 64 bits";
         }
         if (!sequence.cycle() && sequence.isPast(sequence.next())) {
             return "it is exhausted in the source, at " + sequence.bound();
         }
         if (sequence.isPast(target)) {
-            return "the margin of "
-                    + options.margin()
-                    + " values goes beyond "
-                    + sequence.bound()
-                    + "; use a smaller --margin";
+            return marginBeyond(sequence, options.margin());
         }
         return "";
+    }
+
+    static String marginBeyond(SourceSequence sequence, long margin) {
+        return "the margin of "
+                + margin
+                + " values goes beyond "
+                + sequence.bound()
+                + "; use a smaller --margin";
     }
 
     /** Why a sequence cannot be moved on; empty if it can. */

@@ -1,10 +1,8 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.command.AccountBatch;
-import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.QualifiedName;
-import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 
@@ -13,111 +11,150 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.function.Predicate;
 
-/** Adds {@link Records} to the sequences that an import has made or moved. */
+/**
+ * Adds {@link Records} to the sequences that an import has created or moved, and finishes their
+ * loads. A batch that the cluster refuses is reported; all others are still sent, and the source's
+ * closed periods are closed in any case.
+ */
 final class RecordCopy implements Records.Sink {
+
     private final Connection cluster;
-    private final Map<QualifiedName, String> failures = new LinkedHashMap<>();
+    private final Map<QualifiedName, SequenceLoad> loads = new LinkedHashMap<>();
+    private final Map<QualifiedName, Refused> refused = new HashMap<>();
+
+    /** The first refusal of a sequence's batches, and how many there were. */
+    private record Refused(String first, int count) {}
 
     private RecordCopy(Connection cluster) {
         this.cluster = cluster;
     }
 
     /**
-     * Copies the records, and returns an outcome for each failure.
-     *
-     * @param imported what became of the sequences, by their qualified names here
-     * @param counters those with counters, which are finished unless their records failed
+     * Copies the records of the sequences that have arrived; returns an outcome for each failure.
      */
-    static List<Outcome> copy(
-            Records records,
-            Connection cluster,
-            Map<QualifiedName, Outcome> imported,
-            Map<QualifiedName, CounterImport> counters) {
+    static List<Outcome> copy(Records records, Connection cluster, Collection<SequenceLoad> loads) {
         RecordCopy copy = new RecordCopy(cluster);
-        List<Outcome> outcomes = new ArrayList<>();
+        loads.stream()
+                .filter(SequenceLoad::arrived)
+                .forEach(load -> copy.loads.put(load.name(), load));
+        List<Outcome> failures = new ArrayList<>();
         try {
-            // Until it was moved, a sequence in use could give the same numbers to other keys.
-            Set<QualifiedName> moved = named(imported, Set.of(Outcome.Kind.MOVED_ON));
-            if (!moved.isEmpty()) {
-                copy.failures.putAll(RecordCheck.refusals(records, cluster, moved::contains));
-            }
-            Set<QualifiedName> here =
-                    named(
-                            imported,
-                            Set.of(
-                                    Outcome.Kind.CREATED,
-                                    Outcome.Kind.MOVED_ON,
-                                    Outcome.Kind.LEFT_ALONE));
-            records.read(name -> here.contains(name) && !copy.failures.containsKey(name), copy);
-            for (Map.Entry<QualifiedName, CounterImport> each : counters.entrySet()) {
-                if (here.contains(each.getKey()) && !copy.failures.containsKey(each.getKey())) {
-                    each.getValue().finish(cluster);
-                }
+            copy.copy(records);
+            for (SequenceLoad load : copy.loads.values()) {
+                copy.finish(load, failures);
             }
         } catch (SQLException | IOException e) {
-            outcomes.add(
-                    failed("keys and accounts", "", e.getMessage() + "; run the import again"));
+            boolean loading = loads.stream().anyMatch(SequenceLoad::isUnfinished);
+            String why =
+                    e.getMessage()
+                            + "; run the import again"
+                            + (loading
+                                    ? ". Until then, the sequences that are LOADING refuse draws"
+                                    : "");
+            failures.add(
+                    new Outcome(
+                            "keys and accounts",
+                            "",
+                            null,
+                            null,
+                            null,
+                            Outcome.Kind.FAILED,
+                            null,
+                            why));
         }
-        copy.failures.forEach(
-                (name, why) ->
-                        outcomes.add(
-                                failed(
-                                        "keys and accounts of sequence " + name.toSql(),
-                                        name.name(),
-                                        why)));
-        return outcomes;
+        return failures;
     }
 
-    private static Set<QualifiedName> named(
-            Map<QualifiedName, Outcome> imported, Set<Outcome.Kind> kinds) {
-        return imported.entrySet().stream()
-                .filter(entry -> kinds.contains(entry.getValue().kind()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+    private void copy(Records records) throws SQLException, IOException {
+        // Until it was moved, a sequence in use could give the same numbers to other keys.
+        Predicate<QualifiedName> moved =
+                name -> loads.containsKey(name) && load(name).kind() == Outcome.Kind.MOVED_ON;
+        Map<QualifiedName, String> conflicts =
+                loads.keySet().stream().anyMatch(moved)
+                        ? RecordCheck.refusals(records, cluster, moved)
+                        : Map.of();
+        conflicts.forEach(this::note);
+        loads.forEach(
+                (name, load) -> {
+                    CounterImport counters = load.counters();
+                    (counters == null ? List.<String>of() : counters.refusals())
+                            .forEach(why -> note(name, why));
+                });
+        records.read(name -> loads.containsKey(name) && !conflicts.containsKey(name), this);
     }
 
-    private static Outcome failed(String source, String name, String why) {
-        return new Outcome(source, name, null, null, null, Outcome.Kind.FAILED, null, why);
+    private SequenceLoad load(QualifiedName name) {
+        return Objects.requireNonNull(loads.get(name));
     }
 
+    private void finish(SequenceLoad load, List<Outcome> failures) throws SQLException {
+        close(load);
+        Refused refusal = refused.get(load.name());
+        if (refusal != null) {
+            String more =
+                    refusal.count() == 1 ? "" : "; other refused batches: " + (refusal.count() - 1);
+            failures.add(load.incomplete("keys and accounts", refusal.first() + more));
+            return;
+        }
+        try {
+            load.finish(cluster);
+        } catch (SQLException e) {
+            failures.add(load.incomplete("settings and privileges", TargetCluster.refusal(e)));
+        }
+    }
+
+    private void close(SequenceLoad load) throws SQLException {
+        CounterImport counters = load.counters();
+        try {
+            if (counters != null) {
+                counters.close(cluster);
+            }
+        } catch (SQLException e) {
+            note(load.name(), TargetCluster.refusal(e));
+        }
+    }
+
+    private void note(QualifiedName name, String why) {
+        refused.merge(
+                name,
+                new Refused(why, 1),
+                (before, next) -> new Refused(before.first(), before.count() + 1));
+    }
+
+    /** The key of a counter that CLOSE BEFORE has freed is accepted only in a closed period. */
     @Override
     public void keys(AddKeys keys) throws SQLException {
-        add(keys.name(), keys.toSql(), false);
+        close(load(keys.name()));
+        add(keys.name(), keys.toSql());
     }
 
     @Override
     public void accounts(AddAccounts accounts) throws SQLException {
-        CounterChoice counter = AccountBatch.unpack(accounts.packed()).counter();
-        add(accounts.name(), accounts.toSql(), counter.hasOwnDate());
+        CounterImport counters = load(accounts.name()).counters();
+        if (counters == null
+                || !counters.leavesOut(AccountBatch.unpack(accounts.packed()).counter())) {
+            add(accounts.name(), accounts.toSql());
+        }
     }
 
-    /**
-     * Runs a statement, and notes its failure.
-     *
-     * @param mayBeClosed whether it is about a counter that {@link CounterImport} may have left
-     *     out, and reported, because the cluster has closed its period
-     */
-    private void add(QualifiedName name, String sql, boolean mayBeClosed) throws SQLException {
+    /** Runs a statement, and notes its failure. */
+    private void add(QualifiedName name, String sql) throws SQLException {
         try (java.sql.Statement statement = cluster.createStatement()) {
             statement.execute(sql);
             SQLWarning warning = statement.getWarnings();
             if (warning != null && Answer.FORGOTTEN.equals(warning.getSQLState())) {
-                failures.put(name, String.valueOf(warning.getMessage()));
+                note(name, String.valueOf(warning.getMessage()));
             }
         } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
-            if (state.startsWith("08") || state.equals(SqlState.NO_ANSWER)) {
-                throw e; // each further statement would wait for the whole retry timeout
-            }
-            if (!mayBeClosed || !state.equals(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE)) {
-                failures.put(name, SourceReader.reason(e) + " (" + state + ")");
-            }
+            note(name, TargetCluster.refusal(e));
         }
     }
 }

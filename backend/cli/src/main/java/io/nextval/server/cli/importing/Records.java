@@ -17,6 +17,9 @@ interface Records {
         void accounts(AddAccounts accounts) throws SQLException, IOException;
     }
 
-    /** Gives those of the wanted sequences: all keys, then each sequence's accounts in order. */
+    /**
+     * Gives those of the wanted sequences. A sequence's accounts come in order: after its keys, or
+     * before them if it has counters.
+     */
     void read(Predicate<QualifiedName> wanted, Sink to) throws SQLException, IOException;
 }

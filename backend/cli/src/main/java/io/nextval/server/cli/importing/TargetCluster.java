@@ -1,10 +1,9 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Definitions;
-import io.nextval.sql.Interval;
-import io.nextval.sql.NumberingOptions;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 
 /** The cluster: reads, makes and moves on the sequences of one schema. */
 final class TargetCluster {
@@ -38,6 +36,10 @@ final class TargetCluster {
     TargetCluster(Connection connection, String schema) {
         this.connection = connection;
         this.schema = schema;
+    }
+
+    Connection connection() {
+        return connection;
     }
 
     String schema() {
@@ -90,23 +92,9 @@ final class TargetCluster {
      * those of 64 bits.
      *
      * @param cache of how many values drivers may reserve blocks; 1 for none, 0 if not said
-     * @param original all options that it has in a Nextval cluster; null for another source
      */
-    void create(
-            SourceSequence sequence,
-            BigInteger start,
-            int cache,
-            @Nullable SequenceDefinition original)
-            throws SQLException {
-        execute(creation(sequence, start, cache, original));
-    }
-
-    /** Imports a sequence of another cluster that has counters; it keeps its START. */
-    Outcome bring(
-            CounterImport counters, SourceSequence sequence, @Nullable SequenceDefinition original)
-            throws SQLException {
-        return counters.bring(
-                connection, creation(sequence, sequence.start(), 0, original), List.of());
+    void create(SourceSequence sequence, BigInteger start, int cache) throws SQLException {
+        execute(creation(sequence, start, cache));
     }
 
     /** All options of a sequence; null if there is none. */
@@ -114,11 +102,7 @@ final class TargetCluster {
         return Definitions.of(connection, new QualifiedName(schema, name));
     }
 
-    private String creation(
-            SourceSequence sequence,
-            BigInteger start,
-            int cache,
-            @Nullable SequenceDefinition original) {
+    private String creation(SourceSequence sequence, BigInteger start, int cache) {
         return "CREATE SEQUENCE "
                 + quoted(sequence.name())
                 + " AS "
@@ -132,25 +116,7 @@ final class TargetCluster {
                 + " START WITH "
                 + start
                 + (sequence.cycle() ? " CYCLE" : "")
-                + moreOptions(cache, original);
-    }
-
-    private static String moreOptions(int cache, @Nullable SequenceDefinition original) {
-        if (original == null) {
-            return cache > 1 ? " CACHE " + cache : "";
-        }
-        String caching =
-                cache == 0 || original.accounts() || !original.numbering().isNone()
-                        ? " CACHE "
-                                + original.cache()
-                                + (original.ordered() ? " ORDER" : " NOORDER")
-                        : " CACHE " + cache;
-        return caching
-                + (original.keepKeysSeconds() == SequenceDefinition.KEEP_KEYS_SECONDS
-                        ? ""
-                        : " KEEP KEYS '" + Interval.text(original.keepKeysSeconds()) + "'")
-                + (original.accounts() ? " WITH ACCOUNTS" : "")
-                + NumberingOptions.of(original.numbering()).toSql();
+                + (cache > 1 ? " CACHE " + cache : "");
     }
 
     /**
@@ -163,12 +129,13 @@ final class TargetCluster {
 
     /**
      * Passes the values before a target in one step, all or none. Accounts record them as one
-     * skipped range; without accounts they are drawn, which every version and USAGE alone allow.
+     * skipped range; without accounts they are drawn, which every version and USAGE alone allow,
+     * unless the sequence is LOADING.
      */
     void skip(String name, Place from, BigInteger target) throws SQLException {
         SequenceDefinition definition = definition(name);
         BigInteger count = from.drawsTo(target);
-        if (definition == null || !definition.accounts()) {
+        if (definition == null || !(definition.accounts() || definition.loading())) {
             draw(name, count.longValueExact());
             return;
         }
@@ -199,10 +166,35 @@ final class TargetCluster {
         execute("ALTER SEQUENCE " + quoted(name) + " CACHE " + cache);
     }
 
-    void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
+    private void execute(String sql) throws SQLException {
+        execute(connection, sql);
+    }
+
+    static void execute(Connection cluster, String sql) throws SQLException {
+        try (Statement statement = cluster.createStatement()) {
             statement.execute(sql);
         }
+    }
+
+    /**
+     * Whether the cluster is unreachable, so that each further statement would wait for a timeout.
+     */
+    static boolean isLost(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        return state.startsWith("08") || SqlState.NO_ANSWER.equals(state);
+    }
+
+    /** An error as the report shows it. */
+    static String shown(SQLException e) {
+        return SourceReader.reason(e) + " (" + e.getSQLState() + ")";
+    }
+
+    /** The same for a statement that the cluster has refused; throws if the cluster is lost. */
+    static String refusal(SQLException e) throws SQLException {
+        if (isLost(e)) {
+            throw e;
+        }
+        return shown(e);
     }
 
     private String quoted(String name) {

@@ -1,0 +1,281 @@
+package io.nextval.server.cli.importing;
+
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.Position;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SequenceOptions;
+import io.nextval.sql.SqlState;
+import io.nextval.sql.statement.AlterSequence;
+import io.nextval.sql.statement.AlterSequenceOwner;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.Statement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The import of one sequence of Nextval, from a dump or from a running cluster: {@link #bring}
+ * before its keys and accounts are copied, and {@link #finish} after that.
+ *
+ * <p>The sequence is created as LOADING, so it refuses draws until it is complete. That option is
+ * also the mark of an unfinished load: an import that finds it continues where the last one ended.
+ * Any other sequence that exists only moves forward. Its owner, privileges, quotas and comment come
+ * last, so nobody can have revoked what a second import grants.
+ */
+final class SequenceLoad {
+
+    private final SourceSequence source;
+    private final QualifiedName name;
+    private final SequenceDefinition definition;
+    private final Position position;
+    private final @Nullable CounterImport counters;
+    private final ImportOptions options;
+    private final List<Statement> last = new ArrayList<>();
+    private final List<Statement> privileges = new ArrayList<>();
+    private boolean ends = true;
+    private boolean unfinished;
+    private Outcome.Kind kind = Outcome.Kind.NOT_TRIED;
+
+    /**
+     * Prepares a load.
+     *
+     * @param label what the sequence is in the source
+     * @param definition with the START at which RESTART begins
+     * @param position where it continues, the margin included; unused with counters
+     * @param dumped its counters; null if it has none
+     */
+    SequenceLoad(
+            String label,
+            @Nullable BigInteger lastThere,
+            QualifiedName name,
+            SequenceDefinition definition,
+            Position position,
+            @Nullable DumpedCounters dumped,
+            ImportOptions options) {
+        BigInteger value = BigInteger.valueOf(position.value());
+        this.source =
+                new SourceSequence(
+                        label,
+                        name.name(),
+                        definition.dataType().sqlName(),
+                        BigInteger.valueOf(definition.increment()),
+                        BigInteger.valueOf(definition.minValue()),
+                        BigInteger.valueOf(definition.maxValue()),
+                        definition.cycle(),
+                        value,
+                        lastThere,
+                        value);
+        this.name = name;
+        this.definition = definition;
+        this.position = position;
+        this.counters =
+                dumped == null ? null : new CounterImport(name, definition, dumped, options);
+        this.options = options;
+    }
+
+    /** Adds a statement that only a sequence of this import gets, such as its comment. */
+    void add(Statement statement) {
+        (statement instanceof Grant || statement instanceof AlterSequenceOwner ? privileges : last)
+                .add(statement);
+    }
+
+    /** Leaves the sequence LOADING, as it is in the source. */
+    void leaveUnfinished() {
+        ends = false;
+    }
+
+    QualifiedName name() {
+        return name;
+    }
+
+    SequenceDefinition definition() {
+        return definition;
+    }
+
+    @Nullable CounterImport counters() {
+        return counters;
+    }
+
+    /** What {@link #bring} did. */
+    Outcome.Kind kind() {
+        return kind;
+    }
+
+    /**
+     * Creates the sequence, or moves the one that exists as far as the source and the margin say.
+     */
+    Outcome bring(Connection cluster) throws SQLException {
+        Outcome outcome = counters == null ? bringPlain(cluster) : bringCounters(cluster, counters);
+        kind = outcome.kind();
+        return outcome;
+    }
+
+    private Outcome bringCounters(Connection cluster, CounterImport imported) throws SQLException {
+        SequenceDefinition here = Definitions.of(cluster, name);
+        String problem = imported.problem(cluster, here);
+        if (problem != null) {
+            return outcome(Outcome.Kind.FAILED, problem);
+        } else if (here == null && !options.dryRun() && !create(cluster, definition.start())) {
+            return bringCounters(cluster, imported);
+        }
+        unfinished = here == null || here.loading();
+        boolean changed =
+                (here != null || !options.dryRun())
+                        && imported.advance(cluster, here == null ? definition : here);
+        Outcome.Kind done =
+                unfinished
+                        ? created()
+                        : !changed
+                                ? Outcome.Kind.LEFT_ALONE
+                                : options.dryRun()
+                                        ? Outcome.Kind.WOULD_MOVE_ON
+                                        : Outcome.Kind.MOVED_ON;
+        return outcome(done, imported.remark());
+    }
+
+    private Outcome.Kind created() {
+        return options.dryRun() ? Outcome.Kind.WOULD_CREATE : Outcome.Kind.CREATED;
+    }
+
+    private Outcome bringPlain(Connection cluster) throws SQLException {
+        TargetCluster target = new TargetCluster(cluster, Objects.requireNonNull(name.schema()));
+        if (!options.dryRun() && create(cluster, position.value())) {
+            unfinished = true;
+            skipLast(target);
+            return outcome(created(), "");
+        }
+        Place place = target.place(name.name());
+        SequenceDefinition here = target.definition(name.name());
+        if (place == null || here == null) {
+            if (options.dryRun()) {
+                return outcome(created(), "");
+            }
+            throw new SQLException(
+                    "another client dropped the sequence during the import; run the import again");
+        }
+        String conflict = NumberingConflict.between(here, definition);
+        if (conflict != null) {
+            return Outcome.failed(source, place, conflict);
+        }
+        Outcome outcome =
+                new Importer(target, new ImportOptions(0, 1, options.dryRun()))
+                        .moveOn(source, source.next(), place);
+        if (outcome.kind() == Outcome.Kind.FAILED) {
+            return outcome;
+        } else if (!options.dryRun()) {
+            skipLast(target);
+        }
+        unfinished = here.loading();
+        return unfinished && outcome.kind() == Outcome.Kind.LEFT_ALONE
+                ? outcome(created(), "")
+                : outcome;
+    }
+
+    /** Returns false if the sequence exists. */
+    private boolean create(Connection cluster, long start) throws SQLException {
+        SequenceOptions said = SequenceOptions.of(definition).withStart(start).withLoading(true);
+        try {
+            TargetCluster.execute(cluster, new CreateSequence(name, false, said).toSql());
+            return true;
+        } catch (SQLException e) {
+            if (SqlState.DUPLICATE_TABLE.equals(e.getSQLState())) {
+                return false;
+            } else if (SqlState.SYNTAX_ERROR.equals(e.getSQLState())) {
+                throw new SQLException(
+                        "the cluster runs an older release than this command; upgrade it, or import with the command of its release",
+                        e.getSQLState(),
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    /** Skips up to and including the last value, if the sequence is exhausted in the source. */
+    private void skipLast(TargetCluster target) throws SQLException {
+        Place place = position.ended() ? target.place(name.name()) : null;
+        BigInteger past = source.next().add(source.increment());
+        if (place != null && place.isBehind(past)) {
+            target.skip(name.name(), place, past);
+        }
+    }
+
+    /** Whether the sequence is in the cluster, so that its keys and accounts can be added. */
+    boolean arrived() {
+        return kind == Outcome.Kind.CREATED
+                || kind == Outcome.Kind.MOVED_ON
+                || kind == Outcome.Kind.LEFT_ALONE;
+    }
+
+    /** Whether the sequence is LOADING, so that it refuses draws. */
+    boolean isUnfinished() {
+        return unfinished;
+    }
+
+    /** Gives a complete sequence the rest of its statements, and lets it issue numbers. */
+    void finish(Connection cluster) throws SQLException {
+        List<Statement> statements = new ArrayList<>(unfinished ? last : List.of());
+        if (unfinished && counters != null) {
+            statements.add(counters.quota());
+        }
+        statements.addAll(unfinished || options.privileges() ? privileges : List.of());
+        if (unfinished) {
+            SequenceOptions end = SequenceOptions.NONE.withStart(definition.start());
+            statements.add(
+                    new AlterSequence(name, false, end.withLoading(ends ? false : null), null));
+        }
+        for (Statement statement : statements) {
+            TargetCluster.execute(cluster, statement.toSql());
+        }
+        unfinished = false;
+    }
+
+    /** A row of the report about this sequence. */
+    Outcome outcome(Outcome.Kind done, String detail) {
+        boolean plain = counters == null && detail.isEmpty() && done != Outcome.Kind.NOT_TRIED;
+        String remark = plain && position.ended() ? "exhausted" : detail;
+        String loading = "it is LOADING in the source, and stays so";
+        boolean stays =
+                !ends && (done == Outcome.Kind.CREATED || done == Outcome.Kind.WOULD_CREATE);
+        return new Outcome(
+                source.source(),
+                name.name(),
+                source.last(),
+                null,
+                plain && !position.ended() ? source.next() : null,
+                done,
+                null,
+                !stays ? remark : remark.isEmpty() ? loading : loading + "; " + remark);
+    }
+
+    /** The row about a statement that failed. */
+    Outcome failed(String why) {
+        return outcome(Outcome.Kind.FAILED, withConsequence(why));
+    }
+
+    /** A second row, about a failure after {@link #bring}. */
+    Outcome incomplete(String what, String why) {
+        return new Outcome(
+                what + " of sequence " + name.toSql(),
+                name.name(),
+                null,
+                null,
+                null,
+                Outcome.Kind.FAILED,
+                null,
+                withConsequence(why));
+    }
+
+    private String withConsequence(String why) {
+        return unfinished
+                ? why + "; the sequence is LOADING, and refuses draws until an import completes it"
+                : why;
+    }
+}
