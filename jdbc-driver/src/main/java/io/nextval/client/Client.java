@@ -269,7 +269,7 @@ public final class Client {
             throw RetryingCall.failure(reply);
         }
         sequence.learn(granted.sequenceId());
-        return new SetOutcome(granted.sequenceId(), List.of());
+        return new SetOutcome(granted.sequenceId(), granted.notices());
     }
 
     /** Returns when a node has shown a sign of life. */

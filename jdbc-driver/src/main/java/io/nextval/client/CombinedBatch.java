@@ -7,11 +7,13 @@ import io.nextval.client.connection.Link;
 import io.nextval.client.connection.WakeList;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Retry;
 import io.nextval.wire.WireException;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -115,9 +117,12 @@ final class CombinedBatch implements Exchange.Receiver {
             combiner.passOn(size, link, wakes);
         }
         WaitingCaller waiter = requireNonNull(first);
+        List<Notice> notices = granted.notices();
         for (int i = 0; i < count; i++) {
             WaitingCaller after = waiter.next;
-            waiter.complete(granted.sequenceId(), granted.value(i));
+            if (waiter.complete(granted.sequenceId(), granted.value(i), notices)) {
+                notices = List.of(); // only the first caller that is still waiting is warned
+            }
             wakes.add(waiter.thread);
             if (after == null) {
                 return;

@@ -51,7 +51,7 @@ final class Combiner {
     Granted next(Deadline deadline) throws ClientException {
         WaitingCaller me = new WaitingCaller(Thread.currentThread(), deadline);
         long value = await(me);
-        return new Granted(me.sequenceId(), value, 1, 0, null);
+        return new Granted(me.sequenceId(), value, 1, 0, null, me.notices());
     }
 
     private long await(WaitingCaller me) throws ClientException {

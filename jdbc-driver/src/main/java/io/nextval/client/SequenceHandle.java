@@ -54,7 +54,7 @@ public final class SequenceHandle implements BlockSource {
         return blocks.hasCache() ? blocks.next(deadline) : draw(deadline);
     }
 
-    /** As {@link #next(Deadline)}, as a grant that names the id of the value's sequence. */
+    /** As {@link #next(Deadline)}, as a grant with the sequence's id and any warnings. */
     public Granted nextOne(Deadline deadline) throws ClientException {
         Granted cached = blocks.hasCache() ? blocks.takeOne(deadline) : null;
         return cached != null ? cached : combiner.next(deadline);

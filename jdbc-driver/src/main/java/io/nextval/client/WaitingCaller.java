@@ -2,10 +2,13 @@ package io.nextval.client;
 
 import static java.util.Objects.requireNonNull;
 
+import io.nextval.wire.Notice;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -59,6 +62,7 @@ final class WaitingCaller {
     private volatile boolean leads;
     private long value;
     private long sequenceId;
+    private List<Notice> notices = List.of();
     private @Nullable ClientException failure;
 
     WaitingCaller(Thread thread, Deadline deadline) {
@@ -97,16 +101,23 @@ final class WaitingCaller {
 
     /**
      * Delivers the value. The write of the state publishes it, and it is read only in state DONE.
+     * Returns false if the caller has timed out.
      */
-    void complete(long grantedBy, long granted) {
+    boolean complete(long grantedBy, long granted, List<Notice> warnings) {
         sequenceId = grantedBy;
         value = granted;
-        move(SENT, DONE);
+        notices = warnings;
+        return move(SENT, DONE);
     }
 
     /** Returns the id of the sequence whose value {@link #await} has returned. */
     long sequenceId() {
         return sequenceId;
+    }
+
+    /** Returns the warnings about the value that {@link #await} has returned. */
+    List<Notice> notices() {
+        return notices;
     }
 
     void fail(ClientException cause) {

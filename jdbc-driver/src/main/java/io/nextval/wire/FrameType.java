@@ -32,5 +32,8 @@ public final class FrameType {
     public static final int RESERVED = 0x8E;
     public static final int GOODBYE = 0x8F;
 
+    /** A {@link Granted} that has notices. */
+    public static final int WARNED = 0x90;
+
     private FrameType() {}
 }

@@ -2,9 +2,34 @@ package io.nextval.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** A run of {@code count} values of one sequence; see {@link #value}. */
-public record Granted(long sequenceId, long first, long count, long increment, @Nullable Wrap wrap)
+import java.util.List;
+
+/**
+ * A run of {@code count} values of one sequence; see {@link #value}.
+ *
+ * @param notices the server's warnings. With any, the frame has the type {@link FrameType#WARNED},
+ *     which requires {@link #NOTICES_VERSION}.
+ */
+public record Granted(
+        long sequenceId,
+        long first,
+        long count,
+        long increment,
+        @Nullable Wrap wrap,
+        List<Notice> notices)
         implements Frame {
+    /** The first protocol version in which a grant can have notices. */
+    public static final int NOTICES_VERSION = 6;
+
+    public Granted {
+        notices = List.copyOf(notices);
+    }
+
+    /** Creates a grant without notices. */
+    public Granted(long sequenceId, long first, long count, long increment, @Nullable Wrap wrap) {
+        this(sequenceId, first, count, increment, wrap, List.of());
+    }
+
     /** The value at {@code index}, which must be in {@code 0 … count-1}. */
     public long value(long index) {
         Wrap turn = wrap;
@@ -16,6 +41,6 @@ public record Granted(long sequenceId, long first, long count, long increment, @
 
     @Override
     public int type() {
-        return FrameType.GRANTED;
+        return notices.isEmpty() ? FrameType.GRANTED : FrameType.WARNED;
     }
 }

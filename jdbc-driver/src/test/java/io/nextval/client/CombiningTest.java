@@ -3,11 +3,15 @@ package io.nextval.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.nextval.client.ScriptedNode.Obey;
+import io.nextval.client.ScriptedNode.Say;
 import io.nextval.client.connection.Link;
 import io.nextval.client.connection.WakeList;
 import io.nextval.wire.Frame;
+import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
+import io.nextval.wire.Notice;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +83,32 @@ class CombiningTest {
         assertThat(combined)
                 .extracting(next -> next.ticket().answeredBelow())
                 .containsExactly(2L, 3L);
+    }
+
+    @Test
+    void givesTheWarningsOfACombinedRequestToItsFirstCaller() throws Exception {
+        cluster.create("orders", 1_000);
+        SequenceHandle orders = sequence("orders");
+        long id = orders.nextOne(Deadline.after(SECONDS_20)).sequenceId();
+        List<Notice> notices = List.of(new Notice("01NV5", "skipped"));
+        Say warned = new Say(new Granted(id, 101, 3, 1, null, notices));
+        cluster.node(0)
+                .script(
+                        request ->
+                                request instanceof Next next && next.count() == 3
+                                        ? warned
+                                        : new Obey());
+        cluster.node(0).pause();
+        List<Future<Granted>> grants = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            grants.add(start(() -> orders.nextOne(Deadline.after(SECONDS_20))));
+        }
+        cluster.node(0).resume();
+
+        assertThat(grants.get(1).get().first()).isEqualTo(101);
+        for (int i = 0; i < 4; i++) {
+            assertThat(grants.get(i).get().notices()).isEqualTo(i == 1 ? notices : List.of());
+        }
     }
 
     @Test

@@ -40,7 +40,7 @@ class HandshakeTest {
     @Test
     void refusesAServerOfAnotherProtocolVersion() {
         cluster.node(0).version(1);
-        assertRefused("08P01", "uses protocol version 1, but this driver supports versions 4 to 5");
+        assertRefused("08P01", "uses protocol version 1, but this driver supports versions 4 to 6");
     }
 
     @Test

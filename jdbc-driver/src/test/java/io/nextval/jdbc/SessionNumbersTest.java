@@ -7,6 +7,7 @@ import io.nextval.client.ScriptedNode.Drop;
 import io.nextval.client.ScriptedNode.Say;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Failure;
+import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.Notice;
@@ -250,6 +251,16 @@ class SessionNumbersTest {
         sql.statement.addBatch("select setval('a', 42)");
         sql.statement.executeBatch();
         assertThat((Throwable) sql.statement.getWarnings()).hasMessage("3 keys were forgotten");
+    }
+
+    @Test
+    void looksUpNoIdIfTheWarningOfSetvalComesWithIt() throws SQLException {
+        List<Notice> notices = List.of(new Notice("01000", "3 keys were forgotten"));
+        sql.cluster.node(0).once(SetValue.class, new Say(new Granted(7, 41, 1, 0, null, notices)));
+
+        assertThat(sql.cells("select setval('a', 41), currval('a')")).containsExactly(41L, 41L);
+        assertThat((Throwable) sql.statement.getWarnings()).hasMessage("3 keys were forgotten");
+        assertThat(sql.cluster.node(0).requests(Execute.class)).isEmpty();
     }
 
     @ParameterizedTest

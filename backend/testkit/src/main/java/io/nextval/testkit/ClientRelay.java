@@ -37,8 +37,8 @@ public final class ClientRelay implements Closeable {
 
     private static final int TOPOLOGY = 0x86;
 
-    /** Granted, Result, Reserved. */
-    private static final Set<Integer> ANSWERS = Set.of(0x84, 0x85, 0x8E);
+    /** Granted, Result, Reserved, Warned. */
+    private static final Set<Integer> ANSWERS = Set.of(0x84, 0x85, 0x8E, 0x90);
 
     private final PortForwarder forwarder;
     private volatile Mode mode = Mode.PASS;

@@ -16,6 +16,7 @@ import io.nextval.jdbc.rows.KeyRows;
 import io.nextval.jdbc.rows.Session;
 import io.nextval.jdbc.values.Errors;
 import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Retry;
 import io.nextval.wire.SequenceRef;
 import io.nextval.wire.program.ColumnSource;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 
 /**
  * Executes consecutive statements of a batch that only draw, with one request for each sequence.
@@ -137,6 +139,15 @@ final class BatchDraws {
             failures.replaceAll(f -> new Failure(f.entry, f.program, f.error.after(lost)));
         }
         return failures;
+    }
+
+    /** Passes on the warnings of each request that {@link #draw} has completed. */
+    void forwardNotices(Consumer<List<Notice>> receiver) {
+        for (Wanted of : wanted.values()) {
+            if (of.granted != null) {
+                receiver.accept(of.granted.notices());
+            }
+        }
     }
 
     /**

@@ -114,6 +114,7 @@ final class BatchRun {
             for (BatchDraws.Failure failure : requests.draw(counts, from, keyRows)) {
                 fail(failure.entry(), failure.program(), failure.error());
             }
+            requests.forwardNotices(statement::warn);
         } catch (ClientException e) {
             throw statement.translated(NamePositions.placed(e, program));
         } finally {
@@ -263,16 +264,16 @@ final class BatchRun {
         if (StatementBatch.onlyReturnsRows(program)) {
             throw Errors.rowsInBatch(program.program().tag());
         }
-        Warnings earlier = statement.warnings;
-        statement.warnings = null;
         boolean rows;
         beginStep();
+        Warnings earlier = statement.warnings;
+        statement.warnings = null;
         try {
             rows = statement.run(program, parameters);
         } finally {
             statement.end();
+            statement.warnings = Warnings.joined(earlier, statement.warnings);
         }
-        statement.warnings = Warnings.joined(earlier, statement.warnings);
         if (!rows) {
             return Math.max(statement.updateCount, 0);
         }

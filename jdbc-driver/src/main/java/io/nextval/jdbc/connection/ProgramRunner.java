@@ -69,6 +69,7 @@ final class ProgramRunner {
         Granted drawn = program.sequences().get(0).nextOne(deadline);
         long value = drawn.first();
         session.numbers().drew(program, drawn.sequenceId(), value);
+        statement.warn(drawn.notices());
         statement.result = new NextvalResultSet(statement, program.columns(), new OneValue(value));
     }
 
@@ -81,14 +82,17 @@ final class ProgramRunner {
         Evaluation rows = new Evaluation(connection.client(), session, program, values);
         checkMayWrite(session, program);
         announce(session, program);
-        if (granted) {
-            Rows drawn = GrantedRows.draw(rows, statement.maxRows(), deadline);
-            statement.result = new NextvalResultSet(statement, rows.columns(), drawn);
-        } else {
-            SteppedRows steps = new SteppedRows(rows, statement.maxRows());
-            steps.load(statement.fetchSize(), deadline);
-            statement.warn(steps.takeNotices());
-            statement.result = new NextvalResultSet(statement, rows.columns(), steps);
+        try {
+            if (granted) {
+                Rows drawn = GrantedRows.draw(rows, statement.maxRows(), deadline);
+                statement.result = new NextvalResultSet(statement, rows.columns(), drawn);
+            } else {
+                SteppedRows steps = new SteppedRows(rows, statement.maxRows());
+                steps.load(statement.fetchSize(), deadline);
+                statement.result = new NextvalResultSet(statement, rows.columns(), steps);
+            }
+        } finally {
+            statement.warn(rows.takeNotices()); // an error does not undo the draws before it
         }
     }
 

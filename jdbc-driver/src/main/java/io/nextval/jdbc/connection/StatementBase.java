@@ -297,10 +297,10 @@ abstract class StatementBase extends StatementSettings {
         }
         try {
             rows.load(fetchSize, deadline);
-            warn(rows.takeNotices());
         } catch (ClientException e) {
             throw translated(e);
         } finally {
+            warn(rows.takeNotices());
             deadline.end();
         }
     }

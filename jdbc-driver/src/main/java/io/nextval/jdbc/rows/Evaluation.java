@@ -86,7 +86,10 @@ public final class Evaluation {
     }
 
     /** What servers said while the last rows were made. */
-    List<Notice> takeNotices() {
+    public List<Notice> takeNotices() {
+        if (notices.isEmpty()) {
+            return List.of();
+        }
         List<Notice> taken = List.copyOf(notices);
         notices.clear();
         return taken;
@@ -100,6 +103,9 @@ public final class Evaluation {
             granted = count == 1 ? from.nextOne(deadline) : from.next(count, deadline);
         } catch (ClientException e) {
             throw progress.explain(e);
+        }
+        if (!granted.notices().isEmpty()) { // addAll would allocate an array even for none
+            notices.addAll(granted.notices());
         }
         progress.drew(ref(sequence), count);
         return granted;
@@ -430,7 +436,7 @@ public final class Evaluation {
         return number;
     }
 
-    /** A response with warnings has no id, so the id is then looked up. */
+    /** Looks the id up if the response has none, as one with warnings in protocol version 5. */
     private void rememberSet(int index, long reportedId, long number, Deadline deadline) {
         try {
             SequenceIdentity now =

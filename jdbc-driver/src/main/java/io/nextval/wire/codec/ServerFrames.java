@@ -26,6 +26,8 @@ import io.nextval.wire.program.ResultColumn;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
+
 /** The fields of the frames that a server sends, in their order on the wire. */
 final class ServerFrames {
     private static final RedirectReason[] REASONS = RedirectReason.values();
@@ -36,6 +38,10 @@ final class ServerFrames {
     static void write(Frame frame, WireWriter out) {
         switch (frame.type()) {
             case FrameType.GRANTED -> granted((Granted) frame, out);
+            case FrameType.WARNED -> {
+                granted((Granted) frame, out);
+                out.list(((Granted) frame).notices(), PlanFields::notice);
+            }
             case FrameType.WELCOME -> welcome((Welcome) frame, out);
             case FrameType.PLAN -> PlanFields.write((Plan) frame, out);
             case FrameType.PROGRAM -> ProgramFields.write((Program) frame, out);
@@ -66,8 +72,14 @@ final class ServerFrames {
 
     static Frame read(int type, WireReader in) {
         return switch (type) {
-            case FrameType.GRANTED ->
-                    new Granted(in.unsigned(), in.signed(), in.count(), in.signed(), wrap(in));
+            case FrameType.GRANTED, FrameType.WARNED ->
+                    new Granted(
+                            in.unsigned(),
+                            in.signed(),
+                            in.count(),
+                            in.signed(),
+                            wrap(in),
+                            type == FrameType.WARNED ? in.list(PlanFields::notice) : List.of());
             case FrameType.WELCOME -> welcome(in);
             case FrameType.PLAN -> PlanFields.read(in);
             case FrameType.PROGRAM -> ProgramFields.read(in);

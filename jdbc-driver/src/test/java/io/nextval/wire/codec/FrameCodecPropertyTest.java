@@ -89,6 +89,8 @@ class FrameCodecPropertyTest {
     void grantsComeBackEqual(@ForAll long first, @ForAll long increment, @ForAll long restart) {
         comesBack(1, new Granted(1, first, 2, increment, new Wrap(1, restart, 3)));
         comesBack(1, new Granted(1, first, 2, increment, null));
+        List<Notice> notices = List.of(new Notice("01NV5", "skipped"));
+        comesBack(1, new Granted(1, first, 2, increment, new Wrap(1, restart, 3), notices));
     }
 
     @Property
@@ -194,7 +196,7 @@ class FrameCodecPropertyTest {
     Arbitrary<Integer> types() {
         return Arbitraries.of(
                 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 0x81, 0x82, 0x83, 0x84, 0x85, 0x86, 0x87, 0x88, 0x89,
-                0x8A, 0x8F, 0x0B, 0x0C, 0x0D, 0x8B, 0x8C, 0x8D, 0x8E);
+                0x8A, 0x8F, 0x0B, 0x0C, 0x0D, 0x8B, 0x8C, 0x8D, 0x8E, 0x90);
     }
 
     @Provide

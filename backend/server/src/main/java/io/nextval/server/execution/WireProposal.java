@@ -26,6 +26,7 @@ import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Registered;
 import io.nextval.wire.Reserved;
 import io.nextval.wire.Result;
+import io.nextval.wire.SetValue;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,9 +36,6 @@ import java.util.stream.Stream;
 
 /** A client's request on its way through the log, and its answer on the way back. */
 final class WireProposal implements Proposal {
-    /** The first version of the wire protocol in which SetValue may be answered with a warning. */
-    private static final int WARNED_SETVAL_VERSION = 5;
-
     private final Command command;
     private final AnswerMessages messages;
     private final GroupReplica replica;
@@ -160,12 +158,9 @@ final class WireProposal implements Proposal {
 
     private Frame frame(Answer answer) {
         if (answer instanceof Answer.Granted g) {
-            return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap());
+            return granted(g, List.of());
         } else if (answer instanceof Answer.Warned w) {
-            return takesWarning()
-                    ? CountedAnswer.result(
-                            "value", w.value().first(), notices(List.of(w.warning())))
-                    : frame(w.value());
+            return warned(w.value(), notices(List.of(w.warning())));
         } else if (answer instanceof Answer.Coded c) {
             NoticeText warning = c.warning();
             return CountedAnswer.code(
@@ -196,12 +191,25 @@ final class WireProposal implements Proposal {
         return FailureFrames.of(new IllegalStateException("no frame for " + answer));
     }
 
-    /** Whether the client can read a value with a warning; the frames of a plain draw have none. */
-    private boolean takesWarning() {
+    private static Granted granted(Answer.Granted g, List<Notice> notices) {
+        return new Granted(g.sequenceId(), g.first(), g.count(), g.increment(), g.wrap(), notices);
+    }
+
+    /**
+     * Returns the reply for values with a warning. Statements and NumberFor get a row in every
+     * protocol version. The replies to Next, NextByName and SetValue depend on the version.
+     */
+    private Frame warned(Answer.Granted values, List<Notice> notices) {
         Command asked = command.withoutUser();
-        return asked instanceof SetValueCommand
-                ? replies.client().version() >= WARNED_SETVAL_VERSION
-                : !(asked instanceof NextCommand || asked instanceof NextByNameCommand);
+        boolean draws = asked instanceof NextCommand || asked instanceof NextByNameCommand;
+        boolean sets = asked instanceof SetValueCommand;
+        int version = replies.client().version();
+        if ((draws || sets) && version >= Granted.NOTICES_VERSION) {
+            return granted(values, notices);
+        } else if (draws || (sets && version < SetValue.RESULT_VERSION)) {
+            return granted(values, List.of());
+        }
+        return CountedAnswer.result("value", values.first(), notices);
     }
 
     private Redirect notReady() {

@@ -232,7 +232,11 @@ public final class SqlSession implements AutoCloseable {
             try (Statement statement = own.createStatement()) {
                 run.statement = statement;
                 checkNotCancelled(run);
-                print(run, statement, statement.execute(sql), CommandTag.of(sql), title);
+                try {
+                    print(run, statement, statement.execute(sql), CommandTag.of(sql), title);
+                } finally {
+                    printWarnings(statement);
+                }
             }
         } else {
             try (var statement = own.prepareStatement(sql)) {
@@ -241,7 +245,11 @@ public final class SqlSession implements AutoCloseable {
                     statement.setString(i + 1, parameters.get(i));
                 }
                 checkNotCancelled(run);
-                print(run, statement, statement.execute(), CommandTag.of(sql), title);
+                try {
+                    print(run, statement, statement.execute(), CommandTag.of(sql), title);
+                } finally {
+                    printWarnings(statement);
+                }
             }
         }
         run.statement = null;
@@ -260,11 +268,19 @@ public final class SqlSession implements AutoCloseable {
         }
     }
 
+    /**
+     * Prints the warnings that have come since the last call. A statement can add some while its
+     * rows are read, and before it fails.
+     */
     private void printWarnings(Statement statement) throws SQLException {
+        if (statement.isClosed()) {
+            return;
+        }
         SQLWarning warning = statement.getWarnings();
         for (; warning != null; warning = warning.getNextWarning()) {
             output.printError(SqlErrors.describe(warning));
         }
+        statement.clearWarnings();
     }
 
     private void print(Run run, ResultSet result, String title) throws SQLException {

@@ -6,6 +6,7 @@ import io.nextval.client.Deadline;
 import io.nextval.client.SequenceHandle;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Granted;
+import io.nextval.wire.Notice;
 import io.nextval.wire.Retry;
 
 import org.jspecify.annotations.Nullable;
@@ -180,8 +181,11 @@ final class DrawCombiner {
         try {
             long nanos = Math.max(TIMEOUT_NANOS_MIN, waiting.get(0).leftNanos());
             Granted granted = sequence.next(waiting.size(), Deadline.after(nanos));
+            List<Notice> notices = granted.notices();
             for (int i = 0; i < waiting.size(); i++) {
-                waiting.get(i).complete(granted.sequenceId(), granted.value(i), List.of());
+                if (waiting.get(i).complete(granted.sequenceId(), granted.value(i), notices)) {
+                    notices = List.of(); // only the first session that is still waiting is warned
+                }
             }
             return null;
         } catch (ClientException e) {
@@ -193,7 +197,7 @@ final class DrawCombiner {
         try {
             long nanos = Math.max(TIMEOUT_NANOS_MIN, draw.leftNanos());
             Granted granted = draw.sequence().nextOne(Deadline.after(nanos));
-            draw.complete(granted.sequenceId(), granted.first(), List.of());
+            draw.complete(granted.sequenceId(), granted.first(), granted.notices());
         } catch (ClientException e) {
             draw.fail(e);
         }

@@ -41,7 +41,7 @@ public final class PendingDraw {
 
     /** Receives the result on any thread, and must not block. */
     public interface Callback {
-        /** Receives the number. The number of a key has no sequence id, and may have warnings. */
+        /** Receives the number and its warnings. The number of a key has no sequence id. */
         void take(long sequenceId, long value, List<Notice> warnings);
 
         /** Reports that the draw failed or that its outcome is unknown. */
@@ -86,10 +86,13 @@ public final class PendingDraw {
         return over.get();
     }
 
-    void complete(long sequenceId, long value, List<Notice> warnings) {
-        if (over.compareAndSet(false, true)) {
+    /** Delivers the number; returns false if the draw had already ended. */
+    boolean complete(long sequenceId, long value, List<Notice> warnings) {
+        boolean waiting = over.compareAndSet(false, true);
+        if (waiting) {
             callback.take(sequenceId, value, warnings);
         }
+        return waiting;
     }
 
     void fail(ClientException failure) {

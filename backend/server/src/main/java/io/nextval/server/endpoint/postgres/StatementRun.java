@@ -127,8 +127,12 @@ final class StatementRun {
         try (NextvalPreparedStatement statement =
                 prepare(new SqlText("VALUES (" + expression + ")", 0, List.of()))) {
             running = statement;
-            NextvalResultSet rows = (NextvalResultSet) statement.executeQuery();
-            return rows.next() ? rows.cells().get(0) : null;
+            try {
+                NextvalResultSet rows = (NextvalResultSet) statement.executeQuery();
+                return rows.next() ? rows.cells().get(0) : null;
+            } finally {
+                sendWarnings(statement);
+            }
         } catch (SQLException e) {
             SqlErrorDetail detail =
                     SqlErrorDetail.of(e); // its position is in a text that the client did not write
@@ -184,6 +188,7 @@ final class StatementRun {
             if (rows != null) {
 
                 count = write(portal, rows, columns, rowsMax);
+                sendWarnings(statement); // of rows that drew or set numbers as they were read
                 more = rowsMax > 0 && count == rowsMax;
             }
             if (more) {
@@ -215,8 +220,8 @@ final class StatementRun {
             throw e;
         } finally {
             audit(program.program(), outcome);
+            sendWarnings(statement);
         }
-        warn(statement.getWarnings());
         NextvalResultSet rows = (NextvalResultSet) statement.getResultSet();
         if (rows != null && program.program().kind() == ProgramKind.QUERY) {
             portal.hold(rows, memory);
@@ -245,11 +250,18 @@ final class StatementRun {
         };
     }
 
-    private void warn(@Nullable SQLWarning first) {
-        for (SQLWarning next = first; next != null; next = next.getNextWarning()) {
+    /** Sends the warnings that the statement has collected since the last call. */
+    private void sendWarnings(NextvalPreparedStatement statement) throws SQLException {
+        if (statement.isClosed()) {
+            return;
+        }
+        for (SQLWarning next = statement.getWarnings();
+                next != null;
+                next = next.getNextWarning()) {
             BackendWriter.noticeResponse(
                     output.buffer(), String.valueOf(next.getSQLState()), next.getMessage());
         }
+        statement.clearWarnings();
     }
 
     private long write(

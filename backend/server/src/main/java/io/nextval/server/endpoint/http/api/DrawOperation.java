@@ -47,28 +47,34 @@ final class DrawOperation {
         }
         Json json = AcceptHeader.json(request, parameters);
         if (count != null) {
-            List<Long> numbers = several(connection, name, count);
-            return json != null ? json(json, numbers, false, null) : text(numbers);
+            return several(connection, name, count, json);
         }
         try (PreparedStatement draw =
                 key == null
                         ? counter.prepare(connection, "nextval(?", name)
                         : counter.prepare(connection, "number_for(?, ?", name, key)) {
-            List<Long> number = numbers(draw);
-            SQLWarning warning = draw.getWarnings();
-            return WarningHeader.add(
-                    json != null ? json(json, number, true, warning) : text(number), warning);
+            return reply(draw, json, true);
         }
     }
 
-    private static List<Long> several(Connection connection, String name, long count)
+    private static HttpReply several(
+            Connection connection, String name, long count, @Nullable Json json)
             throws SQLException {
         try (PreparedStatement draw =
                 connection.prepareStatement("SELECT nextval(?) FROM generate_series(1, ?)")) {
             draw.setString(1, name);
             draw.setLong(2, count);
-            return numbers(draw);
+            return reply(draw, json, false);
         }
+    }
+
+    /** Executes the draw, and returns its numbers and its warning. */
+    private static HttpReply reply(PreparedStatement draw, @Nullable Json json, boolean one)
+            throws SQLException {
+        List<Long> numbers = numbers(draw);
+        SQLWarning warning = draw.getWarnings();
+        return WarningHeader.add(
+                json != null ? json(json, numbers, one, warning) : text(numbers), warning);
     }
 
     private static List<Long> numbers(PreparedStatement draw) throws SQLException {

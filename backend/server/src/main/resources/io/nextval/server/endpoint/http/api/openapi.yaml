@@ -80,6 +80,9 @@ paths:
                       values:
                         type: array
                         items: { $ref: "#/components/schemas/number" }
+                      warning:
+                        type: string
+                        description: The text of the Nextval-Warning header.
         "400": { $ref: "#/components/responses/bad" }
         "401": { $ref: "#/components/responses/login" }
         "403": { $ref: "#/components/responses/forbidden" }
