@@ -85,7 +85,7 @@ final class Advice {
                                         + "', last number)"));
     }
 
-    /** Logs each warning that came with the number of a key, such as that the number is void. */
+    /** Logs each warning that came with a number, such as that a key's number is void. */
     static void warnings(Definition definition, @Nullable SQLWarning first) {
         for (SQLWarning each = first; each != null; each = each.getNextWarning()) {
             String message = oneLine(each.getMessage());

@@ -77,7 +77,7 @@ final class Block {
     private long[] draw() throws HibernateException {
         while (true) {
             try {
-                long[] drawn = cluster.draw(sequence, size);
+                long[] drawn = cluster.draw(definition, sequence, size);
                 size = (int) Math.min(definition.allocationSize(), size * 2L);
                 Advice.stepOf(drawn)
                         .ifPresent(

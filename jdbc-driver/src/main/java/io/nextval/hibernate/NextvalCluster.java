@@ -91,7 +91,7 @@ final class NextvalCluster implements Service, Stoppable {
     }
 
     /** The next {@code count} values, all or none, in one request. */
-    long[] draw(SequenceName sequence, int count) throws SQLException {
+    long[] draw(Definition definition, SequenceName sequence, int count) throws SQLException {
         String one = "SELECT nextval(" + sequence.literal() + ')';
         String many = one + " FROM generate_series(1, ?)";
         try (Connection connection = open();
@@ -101,6 +101,7 @@ final class NextvalCluster implements Service, Stoppable {
             }
             long[] values = new long[count];
             try (ResultSet rows = draw.executeQuery()) {
+                Advice.warnings(definition, draw.getWarnings());
                 for (int i = 0; i < count; i++) {
                     if (!rows.next()) {
                         throw new SQLException(

@@ -92,6 +92,7 @@ public final class ClusterSession {
                     statement.setInt(1, piece);
                 }
                 try (ResultSet rows = statement.executeQuery()) {
+                    by.warned(statement.getWarnings());
                     while (rows.next()) {
                         numbers[done++] = rows.getLong(1);
                     }

@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 
 /**
@@ -20,6 +21,7 @@ class StatementHandler extends Handler implements Interruptible {
     final ConnectionHandler connection;
     private final Statement real;
     private final Statement proxy;
+    private final DrawWarnings warnings = new DrawWarnings();
     private volatile @Nullable PreparedStatement instead;
     private volatile @Nullable Statement drawing;
     private long changedRows = -1;
@@ -80,7 +82,15 @@ class StatementHandler extends Handler implements Interruptible {
                 return ResultHandler.wrap(
                         rows == null ? call(current(), method, args) : rows, proxy);
             }
-            case "getWarnings", "clearWarnings" -> {
+            case "executeBatch", "executeLargeBatch" -> {
+                warnings.publish();
+                return call(real, method, args);
+            }
+            case "getWarnings" -> {
+                return warnings.before((SQLWarning) call(current(), method, args));
+            }
+            case "clearWarnings" -> {
+                warnings.clear();
                 return call(current(), method, args);
             }
             case "cancel" -> {
@@ -102,6 +112,7 @@ class StatementHandler extends Handler implements Interruptible {
         changedRows = -1;
         returned = null;
         keysGuessed = false;
+        warnings.clear();
         closeInstead();
         Route route = connection.route(sql);
         if (route instanceof Route.Local local) {
@@ -140,7 +151,7 @@ class StatementHandler extends Handler implements Interruptible {
         }
         if (route instanceof Route.WithNumbers numbered && !numbered.text().oneRow()) {
             NumberedText text = numbered.text();
-            return new Object[] {text.literal(draw(text, 1)[0])};
+            return new Object[] {text.literal(drawAhead(text, 1)[0])};
         }
         if (route instanceof Route.Refused refused) {
             throw RoutingErrors.refused(refused.reason());
@@ -151,8 +162,17 @@ class StatementHandler extends Handler implements Interruptible {
                         + " statement separately");
     }
 
-    /** The numbers for so many executions. */
+    /** Draws the numbers for so many rows of the execution that begins. */
     final long[][] draw(NumberedText text, int rows) throws SQLException {
+        try {
+            return drawAhead(text, rows);
+        } finally {
+            warnings.publish();
+        }
+    }
+
+    /** Draws numbers whose warnings belong to a later execution. */
+    private long[][] drawAhead(NumberedText text, int rows) throws SQLException {
         connection.functions().check(text, connection.real());
         return Numbers.draw(text, rows, connection.cluster(), this);
     }
@@ -209,6 +229,11 @@ class StatementHandler extends Handler implements Interruptible {
         statement.setQueryTimeout(real.getQueryTimeout());
         drawing = statement;
         return statement;
+    }
+
+    @Override
+    public final void warned(@Nullable SQLWarning first) {
+        warnings.add(first);
     }
 
     @Override

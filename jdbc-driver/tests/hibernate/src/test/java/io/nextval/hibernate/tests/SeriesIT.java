@@ -151,8 +151,10 @@ final class SeriesIT {
     }
 
     @Test
-    void keepsAccountsPerCounterAndLogsThatANumberIsVoid() throws SQLException {
+    void logsThatANumberIsVoidAndThatANewCounterSkippedAMargin() throws SQLException {
         numbers.execute("CREATE SEQUENCE notes WITH ACCOUNTS WITH SERIES FORMAT '{series}-{N:2}'");
+        numbers.execute("CREATE SEQUENCE receipts PER YEAR TIME ZONE 'UTC'");
+        numbers.execute("ALTER SEQUENCE receipts NEW COUNTERS SKIP 1000");
         List<String> logged = new ArrayList<>();
         Handler handler =
                 new Handler() {
@@ -169,7 +171,7 @@ final class SeriesIT {
                 };
         Logger logger = Logger.getLogger("io.nextval.hibernate");
         logger.addHandler(handler);
-        try (SessionFactory factory = open("create", Note.class)) {
+        try (SessionFactory factory = open("create", Note.class, Receipt.class)) {
             save(factory, new Note("a"));
             save(factory, new Note("b"));
             numbers.execute("SELECT void('notes', 1, 'typo', series => 'b')");
@@ -177,6 +179,11 @@ final class SeriesIT {
             assertThat(logged).isEmpty();
             assertThat(save(factory, new Note("b")).code).isEqualTo("b-01");
             assertThat(logged).singleElement().asString().contains("Note.code", "typo", "01NV3");
+
+            logged.clear();
+            assertThat(save(factory, new Receipt()).number).isEqualTo(1001);
+            assertThat(save(factory, new Receipt()).number).isEqualTo(1002);
+            assertThat(logged).singleElement().asString().contains("Receipt.number", "01NV5");
         } finally {
             logger.removeHandler(handler);
         }
@@ -319,6 +326,12 @@ final class SeriesIT {
         Note(String book) {
             this.book = book;
         }
+    }
+
+    @Entity(name = "Receipt")
+    static class Receipt extends Row {
+        @NextvalSequence(value = "receipts", allocationSize = 1)
+        long number;
     }
 
     @Entity(name = "AtInstant")
