@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.authority.TestAuthority;
 import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.cli.backup.StoppedRelease;
@@ -201,7 +203,7 @@ class AlertsFaultIT {
     void aDamagedSequenceFiresItsAlert() throws Exception {
         Path programs = programs();
         TestCluster cluster = clusters.prepare(1);
-        StoppedRelease.unpack(cluster.nodes().get(0).address().data().getParent());
+        StoppedRelease.unpack(requireNonNull(cluster.nodes().get(0).address().data().getParent()));
         cluster.restartAll();
         try (Prometheus prometheus = watch(programs, cluster)) {
             await().atMost(LIMIT)

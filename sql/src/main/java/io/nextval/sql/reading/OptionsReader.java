@@ -168,7 +168,7 @@ final class OptionsReader {
         } else if (tokens.accept("LOADING")) {
             once(Option.LOADING, position);
             loading = true;
-        } else if (tokens.accept("NO", "LOADING")) {
+        } else if (tokens.accept("NO", "LOADING") || tokens.accept("NOLOADING")) {
             once(Option.LOADING, position);
             loading = false;
         } else if (tokens.accept("NO")) {

@@ -207,7 +207,7 @@ final class PostgresForms {
     }
 
     private static boolean endsOperand(String token) {
-        return Character.isLetterOrDigit(token.charAt(0)) || token.charAt(0) == '_'
+        return (Character.isLetterOrDigit(token.charAt(0)) || token.charAt(0) == '_')
                 ? (PostgresWords.isName(token) && !token.equals("by"))
                         || token.equals("null")
                         || token.equals("end")

@@ -107,7 +107,9 @@ final class DumpIT {
     private static String contents(String dump) {
         return dump.lines()
                 .filter(line -> !line.startsWith("-- Nextval dump") && !line.contains(" boss "))
+                .filter(line -> !line.startsWith("-- Cluster: "))
                 .map(line -> line.replaceFirst("; SHA-256 .*", ""))
+                .map(line -> line.replaceFirst("the dump of [^']*", "the dump"))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -198,7 +200,7 @@ final class DumpIT {
         run(used, List.of("DROP SEQUENCE shop.missing"));
 
         assertThat(Run.of("import", "--from", file, "--to", used, "--dry-run").done().out())
-                .contains("1 left alone, 1 would be created, 2 would be moved on");
+                .contains("2 left alone, 1 would be created, 1 would be moved on");
         Run.of("import", "--from", file, "--to", used).done();
         assertThat(next(used, "ahead")).isEqualTo(5002);
         assertThat(next(used, "shop.behind")).isEqualTo(601);
@@ -221,7 +223,7 @@ final class DumpIT {
                         "SELECT nextval('orders')",
                         "COMMENT ON SEQUENCE orders IS 'one for each'"));
         String file = dump(url, 10);
-        run(url, List.of("DROP SEQUENCE orders", "CREATE SEQUENCE orders START WITH 12"));
+        run(url, List.of("DROP SEQUENCE orders", "CREATE SEQUENCE orders START WITH 12 LOADING"));
         Run.of("import", "--from", file, "--to", url).done();
         assertThat(Run.of("sql", url, "-c", "DESCRIBE orders").done().out())
                 .contains("one for each");

@@ -159,13 +159,26 @@ final class UnfinishedLoadIT {
                 "DROP USER eve");
         List<String> usersAfter = Sql.rows(old, users);
 
+        Run script = Run.of("sql", old, "-q", "-f", dump, "--on-error=continue");
+
+        assertThat(script.exitCode()).isEqualTo(1);
+        assertThat(script.err()).contains("nothing was loaded", "nextval import --from " + dump);
+        assertThat(Sql.rows(old, users)).isEqualTo(usersAfter);
+        assertThat(Sql.rows(old, grants)).isEmpty();
+
         Run run = Run.of("import", "--from", dump, "--to", old).done();
 
-        assertThat(run.out()).containsPattern("user eve .*--with-privileges");
+        assertThat(run.out())
+                .containsPattern("user eve .*--with-privileges")
+                .containsPattern("3 sequences: .*; users and privileges: 3 not restored");
         assertThat(Sql.rows(old, users)).isEqualTo(usersAfter);
         assertThat(Sql.rows(old, grants)).containsExactly("gone|bob");
 
-        Run.of("import", "--from", dump, "--to", old, "--with-privileges").done();
+        run = Run.of("import", "--from", dump, "--to", old, "--with-privileges").done();
+
+        assertThat(run.out())
+                .containsPattern("user eve .*\\| restored")
+                .containsPattern("public.plain .*gets the owner and privileges of the dump");
 
         assertThat(Sql.rows(old, users)).isEqualTo(usersBefore);
         assertThat(Sql.rows(old, grants)).isEqualTo(grantsBefore);

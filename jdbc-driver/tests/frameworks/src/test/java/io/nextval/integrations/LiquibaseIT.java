@@ -25,6 +25,11 @@ final class LiquibaseIT {
 
     @RegisterExtension static final Postgres POSTGRES = new Postgres("liquibase_orders");
 
+    static {
+        // Liquibase would report each run to its makers.
+        System.setProperty("liquibase.analytics.enabled", "false");
+    }
+
     @Test
     void createsTheSequenceInTheClusterAndInsertsItsNumbers() throws Exception {
         try (HikariDataSource pool = Pools.open(POSTGRES.wrappedUrl("mem:LiquibaseIT", "orders"))) {

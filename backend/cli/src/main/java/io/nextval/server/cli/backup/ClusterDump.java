@@ -237,7 +237,7 @@ public final class ClusterDump {
                     create.name(),
                     SequenceOptions.NONE
                             .withStart(definition.start())
-                            .withLoading(records || definition.loading() ? null : false));
+                            .withLoading((records || definition.loading()) ? null : false));
         }
         if (definition.loading()) {
             unfinished.add(create.name());

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.RandomAccessFile;
 import java.io.Reader;
 import java.io.Writer;
@@ -16,7 +15,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * The first and the last line of a dump. The last has the SHA-256 of all lines before it. A dump
@@ -35,7 +33,7 @@ public final class DumpMarks {
     static final String CHECKSUM = "; SHA-256 ";
 
     /** Begins the comment that has the id of the dumped cluster. */
-    public static final String CLUSTER = "-- Cluster: ";
+    static final String CLUSTER = "-- Cluster: ";
 
     /** What every restore and recovery tells the operator. */
     public static final String LOST_KEYS =
@@ -127,24 +125,30 @@ public final class DumpMarks {
      * The same for text; null unless it is a dump. A dump is read to its end and checked, since a
      * stream cannot be read twice. Other text is not waited for.
      *
-     * @return the dump, from a temporary file that is deleted when it is closed
+     * @return a temporary file with the dump in UTF-8, which the caller deletes
      */
-    public static @Nullable BufferedReader spooled(BufferedReader in, String name)
-            throws IOException {
+    public static @Nullable Path spooled(BufferedReader in, String name) throws IOException {
         in.mark(FIRST.length() + 1);
         int same = 0;
         while (same < FIRST.length() && in.read() == FIRST.charAt(same)) {
             same++;
         }
         in.reset();
-        if (same < FIRST.length()) {
-            return null;
+        return same < FIRST.length() ? null : spool(in, name);
+    }
+
+    /** The id of the cluster of which a dump was taken; empty if it does not say. */
+    public static String clusterId(Path dump, @Nullable Charset encoding) throws IOException {
+        try (BufferedReader text = TextFile.open(dump, encoding)) {
+            for (String line = text.readLine();
+                    line != null && line.startsWith("--");
+                    line = text.readLine()) {
+                if (line.startsWith(CLUSTER)) {
+                    return line.substring(CLUSTER.length()).strip();
+                }
+            }
         }
-        Path copy = spool(in, name);
-        return new BufferedReader(
-                new InputStreamReader(
-                        Files.newInputStream(copy, StandardOpenOption.DELETE_ON_CLOSE),
-                        StandardCharsets.UTF_8));
+        return "";
     }
 
     /** Copies a dump to a private temporary file in UTF-8, and checks it. */

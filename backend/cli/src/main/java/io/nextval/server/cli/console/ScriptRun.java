@@ -1,12 +1,17 @@
 package io.nextval.server.cli.console;
 
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.DumpedAccess;
 import io.nextval.server.cli.importing.script.Dialect;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -82,30 +87,63 @@ public final class ScriptRun {
 
     /** Like {@link #run}, but a dump of Nextval is checked to its end before any of it runs. */
     public boolean runChecked(BufferedReader text, @Nullable String name) throws IOException {
-        try (BufferedReader dump = DumpMarks.spooled(text, name == null ? "The input" : name)) {
-            if (dump == null) {
-                return run(text, name);
+        Path dump = DumpMarks.spooled(text, name == null ? "The input" : name);
+        if (dump == null) {
+            return run(text, name);
+        }
+        try {
+            return runDump(dump, name);
+        } finally {
+            Files.deleteIfExists(dump);
+        }
+    }
+
+    private boolean runDump(Path dump, @Nullable String name) throws IOException {
+        Output output = session.output();
+        String command = "nextval import --from " + (name == null ? "FILE" : name);
+        String refusal = refusal(dump);
+        if (refusal != null) {
+            output.printError("ERROR:  " + refusal);
+            output.printError("HINT:  nothing was loaded. Run: " + command);
+            failed++;
+            ended = stopAtError;
+            return !ended;
+        }
+        long failedBefore = failed;
+        try (BufferedReader text = Files.newBufferedReader(dump)) {
+            run(text, name);
+        }
+        if (failed > failedBefore || session.isCancelled()) {
+            output.printError(
+                    "HINT:  the dump is not loaded completely, and nextval sql loads one only into an empty cluster. To load the rest, run: "
+                            + command);
+        } else {
+            output.printError("NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
+            if (countersSkip) {
+                output.printError(
+                        "NOTICE:  " + DumpMarks.NEW_COUNTERS.formatted("this dump was taken"));
             }
-            long failedBefore = failed;
-            boolean more = run(dump, name);
-            if (failed > failedBefore || session.isCancelled()) {
-                session.output()
-                        .printError(
-                                "HINT:  the dump is not loaded completely, and nextval sql loads one only into an empty cluster. To load the rest, run: nextval import --from "
-                                        + (name == null ? "FILE" : name));
-            } else {
-                session.output()
-                        .printError(
-                                "NOTICE:  " + DumpMarks.LOST_KEYS.formatted("this dump was taken"));
-                if (countersSkip) {
-                    session.output()
-                            .printError(
-                                    "NOTICE:  "
-                                            + DumpMarks.NEW_COUNTERS.formatted(
-                                                    "this dump was taken"));
+        }
+        return !ended;
+    }
+
+    /** Why a dump must not run as a script; null if it may. */
+    private @Nullable String refusal(Path dump) throws IOException {
+        try (BufferedReader text = Files.newBufferedReader(dump)) {
+            DumpedAccess access =
+                    new DumpedAccess(
+                            session.connection(),
+                            DumpMarks.clusterId(dump, StandardCharsets.UTF_8),
+                            false);
+            StatementReader statements = new StatementReader(text);
+            for (String sql = statements.next(); sql != null; sql = statements.next()) {
+                if (access.givesBack(sql)) {
+                    return "the cluster is in use, and the dump would give it users or privileges that may have been removed on purpose";
                 }
             }
-            return more;
+            return null;
+        } catch (SQLException e) {
+            return "cannot check whether the cluster is in use: " + e.getMessage();
         }
     }
 

@@ -50,14 +50,10 @@ final class ClusterImport {
         outcomes.addAll(RecordCopy.copy(records, target, loads.values()));
         if (records.keysDenied()) {
             outcomes.add(
-                    new Outcome(
+                    Outcome.remark(
                             "keys",
                             "keys",
-                            null,
-                            null,
-                            null,
                             Outcome.Kind.LEFT_ALONE,
-                            null,
                             "only a superuser of the source can read them"));
         }
         return outcomes;

@@ -1,6 +1,8 @@
 package io.nextval.server.cli.importing;
 
 import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.DumpedAccess;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.Parser;
@@ -86,7 +88,11 @@ public final class DumpLoader implements AutoCloseable {
         this.options = options;
         this.survey = records.survey(this::isWanted);
         this.refusals = RecordCheck.refusals(records, first, this::isWanted);
-        this.access = new DumpedAccess(first, records.clusterId(), options.privileges());
+        this.access =
+                new DumpedAccess(
+                        first,
+                        DumpMarks.clusterId(records.dump(), records.encoding()),
+                        options.privileges());
     }
 
     /**
@@ -126,16 +132,7 @@ public final class DumpLoader implements AutoCloseable {
 
     private void copy(DumpRecords records) {
         if (lost && !waiting.isEmpty()) {
-            outcomes.add(
-                    new Outcome(
-                            "keys and accounts",
-                            "",
-                            null,
-                            null,
-                            null,
-                            Outcome.Kind.NOT_TRIED,
-                            null,
-                            ""));
+            outcomes.add(Outcome.remark("keys and accounts", "", Outcome.Kind.NOT_TRIED, ""));
         } else if (!options.dryRun() && !lost) {
             outcomes.addAll(RecordCopy.copy(records, first, waiting));
         }
@@ -266,7 +263,9 @@ public final class DumpLoader implements AutoCloseable {
         }
     }
 
-    /** Runs a statement about a user or a schema; only a failure or an omission is reported. */
+    /**
+     * Runs a statement about a user or a schema. A success is reported only if it was requested.
+     */
     private void run(String source, String name, Statement statement) throws IOException {
         bringSequence();
         settle(0);
@@ -274,15 +273,11 @@ public final class DumpLoader implements AutoCloseable {
             return;
         } else if (!access.allows(statement)) {
             outcomes.add(
-                    new Outcome(
+                    Outcome.remark(
                             source,
                             name,
-                            null,
-                            null,
-                            null,
-                            Outcome.Kind.LEFT_ALONE,
-                            null,
-                            DumpedAccess.WITHHELD));
+                            Outcome.Kind.WITHHELD,
+                            "the cluster is in use; add --with-privileges to restore it"));
             return;
         }
         Statement possible = access.withoutMissingUsers(statement);
@@ -290,10 +285,13 @@ public final class DumpLoader implements AutoCloseable {
             if (possible != null && !options.dryRun() && !lost) {
                 TargetCluster.execute(first, possible.toSql());
             }
+            if (options.privileges() && !lost && !(statement instanceof CreateSchema)) {
+                Outcome.Kind done =
+                        options.dryRun() ? Outcome.Kind.WOULD_RESTORE : Outcome.Kind.RESTORED;
+                outcomes.add(Outcome.remark(source, name, done, ""));
+            }
         } catch (SQLException e) {
-            outcomes.add(
-                    new Outcome(
-                            source, name, null, null, null, Outcome.Kind.FAILED, null, reason(e)));
+            outcomes.add(Outcome.remark(source, name, Outcome.Kind.FAILED, reason(e)));
         }
     }
 

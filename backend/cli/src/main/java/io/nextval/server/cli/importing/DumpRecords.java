@@ -1,6 +1,5 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.backup.DumpMarks;
 import io.nextval.server.cli.console.StatementReader;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.QualifiedName;
@@ -67,20 +66,6 @@ record DumpRecords(Path dump, @Nullable Charset encoding) implements Records {
             }
         }
         return survey;
-    }
-
-    /** The id of the cluster of which the dump was taken; empty if it does not say. */
-    String clusterId() throws IOException {
-        try (BufferedReader text = TextFile.open(dump, encoding)) {
-            for (String line = text.readLine();
-                    line != null && line.startsWith("--");
-                    line = text.readLine()) {
-                if (line.startsWith(DumpMarks.CLUSTER)) {
-                    return line.substring(DumpMarks.CLUSTER.length()).strip();
-                }
-            }
-        }
-        return "";
     }
 
     @Override

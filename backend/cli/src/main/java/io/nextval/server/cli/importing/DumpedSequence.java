@@ -1,5 +1,6 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.server.cli.backup.DumpedAccess;
 import io.nextval.server.cli.backup.Position;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;

@@ -34,12 +34,20 @@ public record Outcome(
         WOULD_MOVE_ON("would be moved on"),
         FAILED("failed"),
         /** The cluster was lost at a sequence before this one. */
-        NOT_TRIED("not tried");
+        NOT_TRIED("not tried"),
+        /** This kind and the next two are about a user, a role or a privilege on a schema. */
+        RESTORED("restored"),
+        WOULD_RESTORE("would be restored"),
+        WITHHELD("not restored");
 
         private final String words;
 
         Kind(String words) {
             this.words = words;
+        }
+
+        boolean isAboutAccess() {
+            return this == RESTORED || this == WOULD_RESTORE || this == WITHHELD;
         }
 
         /** In words, for a person. */
@@ -67,6 +75,17 @@ public record Outcome(
                 kind,
                 finding instanceof SourceSequence sequence ? sequence.increment() : null,
                 detail);
+    }
+
+    /** A row without values. */
+    static Outcome remark(String source, String name, Kind kind, String detail) {
+        return new Outcome(source, name, null, null, null, kind, null, detail);
+    }
+
+    /** The same with one more remark. */
+    Outcome with(String more) {
+        String both = detail.isEmpty() ? more : detail + "; " + more;
+        return new Outcome(source, name, lastThere, valueBefore, next, kind, step, both);
     }
 
     /** What was done, and why not. */

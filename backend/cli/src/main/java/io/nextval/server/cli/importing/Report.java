@@ -109,12 +109,19 @@ public final class Report {
     }
 
     private static String summary(List<Outcome> outcomes) {
+        List<Outcome> access = outcomes.stream().filter(o -> o.kind().isAboutAccess()).toList();
+        List<Outcome> sequences = outcomes.stream().filter(o -> !o.kind().isAboutAccess()).toList();
+        return (sequences.size() == 1 ? "1 sequence" : sequences.size() + " sequences")
+                + (sequences.isEmpty() ? "" : ": " + counts(sequences))
+                + (access.isEmpty() ? "" : "; users and privileges: " + counts(access));
+    }
+
+    private static String counts(List<Outcome> outcomes) {
         Map<Outcome.Kind, Integer> counts = new EnumMap<>(Outcome.Kind.class);
         outcomes.forEach(outcome -> counts.merge(outcome.kind(), 1, Integer::sum));
         List<String> parts = new ArrayList<>();
         counts.forEach((kind, count) -> parts.add(count + " " + kind.words()));
-        String total = outcomes.size() == 1 ? "1 sequence" : outcomes.size() + " sequences";
-        return parts.isEmpty() ? total : total + ": " + String.join(", ", parts);
+        return String.join(", ", parts);
     }
 
     private static List<String> inert(List<String> row) {

@@ -115,7 +115,13 @@ final class SequenceLoad {
     Outcome bring(Connection cluster) throws SQLException {
         Outcome outcome = counters == null ? bringPlain(cluster) : bringCounters(cluster, counters);
         kind = outcome.kind();
-        return outcome;
+        boolean regrants =
+                options.privileges()
+                        && !unfinished
+                        && !privileges.isEmpty()
+                        && kind != Outcome.Kind.FAILED
+                        && kind != Outcome.Kind.WOULD_CREATE;
+        return regrants ? outcome.with("gets the owner and privileges of the dump") : outcome;
     }
 
     private Outcome bringCounters(Connection cluster, CounterImport imported) throws SQLException {
@@ -262,14 +268,10 @@ final class SequenceLoad {
 
     /** A second row, about a failure after {@link #bring}. */
     Outcome incomplete(String what, String why) {
-        return new Outcome(
+        return Outcome.remark(
                 what + " of sequence " + name.toSql(),
                 name.name(),
-                null,
-                null,
-                null,
                 Outcome.Kind.FAILED,
-                null,
                 withConsequence(why));
     }
 

@@ -199,7 +199,9 @@ public final class PairFile {
                             + cells.size()
                             + " cells, and the first has "
                             + width
-                            + "; put a cell in quotes if it contains the separator");
+                            + (cells.stream().anyMatch(cell -> cell.matches("(?s)\\h+\".*"))
+                                    ? "; remove the space before the opening quote of a cell that contains the separator"
+                                    : "; put a cell in quotes if it contains the separator"));
         } else if (cells.get(numberAt).isBlank()) {
             withoutNumber++;
         } else {

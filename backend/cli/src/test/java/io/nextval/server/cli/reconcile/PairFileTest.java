@@ -56,6 +56,7 @@ final class PairFileTest {
                 "a;1~b;2,5 # :2: \"2,5\" is not a 64-bit integer",
                 "a;1.000 # :1: the number may have a thousands separator",
                 "a,1~b,c,2 # :2: the row has 3 cells",
+                "number, key~2, \"b, c\" # remove the space before the opening quote",
                 "a,1~b,2~Total,3 # :3: \"Total\" looks like a row of totals",
                 "Report,~a,1 # :1: the first row has one cell",
                 "a,1~,2 # :2: the key is empty",

@@ -40,6 +40,9 @@ public final class SequenceChecks {
             if (isDue(replica) && supported(replica).getNow(false)) {
                 underWay.put(replica.group(), replica.submit(CHECK));
             }
+            if (!replica.keepsUp()) {
+                continue; // The rest of the log may repair what the replica shows now.
+            }
             int damaged = replica.state().sequences().damage().count();
             if (damaged > Objects.requireNonNullElse(logged.put(replica.group(), damaged), 0)) {
                 LOG.warn(

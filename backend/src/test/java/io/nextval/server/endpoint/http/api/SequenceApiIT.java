@@ -237,6 +237,10 @@ final class SequenceApiIT {
         String described = fields + "\"closed_before\":\"2026-04-01\",\"counters\":4}";
         assertThat(call("GET", inv).body()).contains(described).doesNotContain("last_value");
         assertThat(call("GET", "/v1/sequences").body()).contains(described);
+        sql("ALTER SEQUENCE inv LOADING");
+        String loading = "\"counters\":4,\"status\":\"loading\"}";
+        assertThat(call("GET", inv).body()).contains(loading);
+        assertThat(call("GET", "/v1/sequences").body()).contains(loading);
     }
 
     private void sql(String... statements) throws Exception {

@@ -65,15 +65,9 @@ final class DamageAnswers {
                             + violation.reached()
                             + " twice";
             case PAST_ACCOUNTS ->
-                    subject
-                            + " is behind its accounts, and has reached "
-                            + violation.reached()
-                            + " before";
+                    subject + " is behind its accounts, which reach " + violation.reached();
             case PAST_KEYS ->
-                    subject
-                            + " is behind its idempotency keys, and has reached "
-                            + violation.reached()
-                            + " before";
+                    subject + " is behind its idempotency keys, which reach " + violation.reached();
             case WITHIN_BOUNDS -> subject + " is outside MINVALUE and MAXVALUE";
         };
     }

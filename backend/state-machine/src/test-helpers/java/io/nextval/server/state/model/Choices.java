@@ -114,7 +114,7 @@ final class Choices {
                 oneIn(8) ? (Long) keepKeys() : null,
                 oneIn(6) ? (Boolean) !oneIn(3) : null,
                 oneIn(12) ? NumberingOptions.of(of(NUMBERINGS)) : NumberingOptions.NONE,
-                mayLoad && (d.loading() || oneIn(30)) ? (Boolean) !d.loading() : null);
+                (mayLoad && (d.loading() || oneIn(30))) ? (Boolean) !d.loading() : null);
     }
 
     /** A number within a few steps of a position, mostly between two steps; or near a bound. */

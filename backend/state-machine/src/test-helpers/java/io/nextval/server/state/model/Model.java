@@ -27,8 +27,8 @@ import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetValueCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
-import io.nextval.server.state.model.ModelSequence.Id;
-import io.nextval.server.state.model.ModelSequence.Key;
+import io.nextval.server.state.model.ModelSequence.CounterId;
+import io.nextval.server.state.model.ModelSequence.KeptKey;
 import io.nextval.server.state.model.ModelSequence.Track;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
@@ -200,7 +200,7 @@ public final class Model {
     }
 
     private void keyed(ModelSequence s, CounterChoice choice, String text, Answer answer) {
-        Key key = s.keys.get(List.of(choice.series(), text));
+        KeptKey key = s.keys.get(List.of(choice.series(), text));
         Granted values = values(answer);
         boolean repeated = values != null && values.increment() == 0;
         if (key != null && (repeated || !key.mayHaveExpired)) {
@@ -223,13 +223,13 @@ public final class Model {
     }
 
     private void addKey(ModelSequence s, CounterChoice choice, String text, long number) {
-        Id id = s.id(choice);
+        CounterId id = s.id(choice);
         assertThat(s.definition.cycle() || s.isClosed(id) || s.hasPassed(s.peek(id), number))
                 .as("the number of a key is behind its counter")
                 .isTrue();
         s.keys.put(
                 List.of(choice.series(), text),
-                new Key(id, s.day(choice), number, cluster.nowMillis()));
+                new KeptKey(id, s.day(choice), number, cluster.nowMillis()));
     }
 
     /** Returns whether values were drawn. */
@@ -260,7 +260,7 @@ public final class Model {
         }
         assertThat(possible).as("a draw must be refused: %s", answer).isTrue();
         assertThat(values.count()).isEqualTo(left);
-        Id id = s.id(choice);
+        CounterId id = s.id(choice);
         assertThat(hasNotice(answer, SqlState.COUNTER_SKIPPED))
                 .as("the warning about a margin")
                 .isEqualTo(s.skip > 0 && !s.tracks.containsKey(id));
@@ -321,7 +321,7 @@ public final class Model {
 
     private static void altered(
             ModelSequence s, SequenceDefinition to, AlterSequenceCommand alter) {
-        Track own = s.hasCounters() ? null : s.track(new Id("", Days.NONE));
+        Track own = s.hasCounters() ? null : s.track(new CounterId("", Days.NONE));
         s.definition = to;
         if (own != null && s.hasCounters()) {
             s.tracks.clear();
@@ -329,7 +329,7 @@ public final class Model {
             own.last = Objects.requireNonNullElse(alter.restartWith(), to.start());
             own.called = false;
         } else if (own == null && !s.hasCounters() && alter.restart()) {
-            s.track(new Id("", Days.NONE)).last =
+            s.track(new CounterId("", Days.NONE)).last =
                     Objects.requireNonNullElse(alter.restartWith(), to.start());
         }
         for (Track track : s.tracks.values()) {
@@ -383,7 +383,7 @@ public final class Model {
 
     /** A counter that is already further stays where it is. */
     private static void advanceCounter(ModelSequence s, AdvanceCounters.Position to) {
-        Id id = s.id(new CounterChoice(to.series(), to.day()));
+        CounterId id = s.id(new CounterChoice(to.series(), to.day()));
         Track known = s.tracks.get(id);
         if (known == null
                 || (!s.hasPassed(known, to.value())
@@ -428,7 +428,7 @@ public final class Model {
     }
 
     /** The accounts that the cluster has for a sequence or one of its counters. */
-    @Nullable AccountList accounts(String name, Id id) {
+    @Nullable AccountList accounts(String name, CounterId id) {
         SequenceInfo info = cluster.info(name);
         int day = id.period() == Days.NONE ? Choices.FIRST_DAY : id.period();
         return info == null
@@ -449,19 +449,19 @@ public final class Model {
         assertThat(info.definition()).isEqualTo(s.definition);
         assertThat(info.sequenceUsage().violations()).isEmpty();
         s.age(cluster.nowMillis());
-        Map<Id, String> positions = new HashMap<>();
+        Map<CounterId, String> positions = new HashMap<>();
         if (s.hasCounters()) {
             cluster.counters(name)
                     .forEach(
                             one ->
                                     positions.put(
-                                            new Id(one.series(), one.periodStart()),
+                                            new CounterId(one.series(), one.periodStart()),
                                             one.lastValue() + " " + one.isCalled()));
         } else {
-            s.track(new Id("", Days.NONE));
-            positions.put(new Id("", Days.NONE), info.lastValue() + " " + info.isCalled());
+            s.track(new CounterId("", Days.NONE));
+            positions.put(new CounterId("", Days.NONE), info.lastValue() + " " + info.isCalled());
         }
-        Map<Id, String> expected = new HashMap<>();
+        Map<CounterId, String> expected = new HashMap<>();
         s.tracks.forEach(
                 (id, track) -> {
                     expected.put(id, track.last + " " + track.called);

@@ -25,7 +25,7 @@ import java.util.Set;
 final class ModelSequence {
 
     /** A counter; the sequence itself has no series and no period. */
-    record Id(String series, int period) {}
+    record CounterId(String series, int period) {}
 
     /** A position, and what became of the numbers before it. */
     static final class Track {
@@ -38,14 +38,14 @@ final class ModelSequence {
     }
 
     /** An idempotency key. Once it may have expired, the cluster may or may not know it. */
-    static final class Key {
-        final Id counter;
+    static final class KeptKey {
+        final CounterId counter;
         final int day;
         final long number;
         final long sinceMillis;
         boolean mayHaveExpired;
 
-        Key(Id counter, int day, long number, long sinceMillis) {
+        KeptKey(CounterId counter, int day, long number, long sinceMillis) {
             this.counter = counter;
             this.day = day;
             this.number = number;
@@ -53,10 +53,10 @@ final class ModelSequence {
         }
     }
 
-    final Map<Id, Track> tracks = new HashMap<>();
+    final Map<CounterId, Track> tracks = new HashMap<>();
 
     /** By series and key. */
-    final Map<List<String>, Key> keys = new LinkedHashMap<>();
+    final Map<List<String>, KeptKey> keys = new LinkedHashMap<>();
 
     SequenceDefinition definition;
     int closedBefore = Days.NONE;
@@ -81,17 +81,17 @@ final class ModelSequence {
         return definition.numbering().needsDate() ? choice.day() : Days.NONE;
     }
 
-    Id id(CounterChoice choice) {
-        return new Id(choice.series(), definition.numbering().periodStart(day(choice)));
+    CounterId id(CounterChoice choice) {
+        return new CounterId(choice.series(), definition.numbering().periodStart(day(choice)));
     }
 
-    boolean isClosed(Id id) {
+    boolean isClosed(CounterId id) {
         return id.period() != Days.NONE
                 && definition.numbering().periodEnd(id.period()) < closedBefore;
     }
 
     /** The counter, or where a draw would find a new one. It is not stored. */
-    Track peek(Id id) {
+    Track peek(CounterId id) {
         Track track = tracks.get(id);
         if (track == null) {
             track = new Track();
@@ -103,7 +103,7 @@ final class ModelSequence {
         return track;
     }
 
-    Track track(Id id) {
+    Track track(CounterId id) {
         Track track = peek(id);
         tracks.put(id, track);
         return track;
@@ -178,7 +178,7 @@ final class ModelSequence {
 
     /** Forgets the keys whose numbers will be issued again; returns how many. */
     long forgetKeysAhead() {
-        List<Key> ahead =
+        List<KeptKey> ahead =
                 keys.values().stream()
                         .filter(
                                 key ->
@@ -192,7 +192,7 @@ final class ModelSequence {
 
     /** A key is kept for KEEP KEYS, and as long as its number has an account. */
     void age(long nowMillis) {
-        for (Key key : keys.values()) {
+        for (KeptKey key : keys.values()) {
             key.mayHaveExpired |=
                     nowMillis - key.sinceMillis > definition.keepKeysSeconds() * 1_000
                             && !peek(key.counter).accounts.containsKey(key.number);

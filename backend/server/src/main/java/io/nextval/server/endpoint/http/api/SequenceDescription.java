@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.util.List;
 
 /**
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
@@ -20,6 +21,7 @@ import java.sql.SQLException;
  * @param closedBefore the first open date; null if none is closed
  * @param counters how many it has; null for a sequence without counters, or if the user may not
  *     read it
+ * @param status {@code damaged} or {@code loading}; null if it issues numbers
  */
 record SequenceDescription(
         QualifiedName name,
@@ -33,15 +35,19 @@ record SequenceDescription(
         @Nullable Long lastValue,
         Numbering numbering,
         @Nullable String closedBefore,
-        @Nullable Long counters) {
+        @Nullable Long counters,
+        @Nullable String status) {
     /** The columns of {@code nextval.sequences} that {@link #read} requires. */
-    static final String COLUMNS =
+    private static final String COLUMNS =
             "schema, name, data_type, start_value, increment, min_value, max_value, cycle, cache,"
                     + " last_value";
 
-    /** Further columns that {@link #read} uses. Nodes of older releases lack them. */
-    static final String NUMBERING_COLUMNS =
-            String.join(", ", NumberingFields.NAMES) + ", closed_before, counters";
+    private static final String NUMBERING_COLUMNS =
+            ", " + String.join(", ", NumberingFields.NAMES) + ", closed_before, counters";
+
+    /** The columns to ask for, from those of this release to those that every release has. */
+    static final List<String> COLUMN_LISTS =
+            List.of(COLUMNS + NUMBERING_COLUMNS + ", status", COLUMNS + NUMBERING_COLUMNS, COLUMNS);
 
     /** Describes a sequence that was just created. */
     static SequenceDescription of(QualifiedName name, SequenceDefinition definition) {
@@ -57,7 +63,8 @@ record SequenceDescription(
                 null,
                 definition.numbering(),
                 null,
-                definition.numbering().hasCounters() ? (Long) 0L : null);
+                definition.numbering().hasCounters() ? (Long) 0L : null,
+                null);
     }
 
     /** Reads the current row. */
@@ -66,8 +73,12 @@ record SequenceDescription(
         boolean unknown = row.wasNull();
         ResultSetMetaData columns = row.getMetaData();
         boolean numbered = false;
+        String status = null;
         for (int i = 1; i <= columns.getColumnCount(); i++) {
             numbered |= columns.getColumnLabel(i).equals(NumberingFields.FORMAT);
+            if (columns.getColumnLabel(i).equals("status")) {
+                status = row.getString(i);
+            }
         }
         return new SequenceDescription(
                 new QualifiedName(row.getString("schema"), row.getString("name")),
@@ -81,7 +92,8 @@ record SequenceDescription(
                 unknown ? null : last,
                 numbered ? NumberingFields.read(row) : Numbering.NONE,
                 numbered ? row.getString("closed_before") : null,
-                numbered ? row.getObject("counters", Long.class) : null);
+                numbered ? row.getObject("counters", Long.class) : null,
+                "ready".equals(status) ? null : status);
     }
 
     void writeFields(JsonGenerator json) throws IOException {
@@ -102,6 +114,9 @@ record SequenceDescription(
         }
         if (counters != null) {
             json.writeNumberField("counters", counters);
+        }
+        if (status != null) {
+            json.writeStringField("status", status);
         }
     }
 }

@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -67,17 +68,16 @@ final class SequenceQueries {
 
     static HttpReply list(Connection connection, Parameters parameters) throws SQLException {
         parameters.allow(List.of(AFTER));
-        try {
-            return list(
-                    connection,
-                    parameters,
-                    SequenceDescription.COLUMNS + ", " + SequenceDescription.NUMBERING_COLUMNS);
-        } catch (SQLException e) {
-            if (!SqlState.UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                throw e;
+        Iterator<String> columns = SequenceDescription.COLUMN_LISTS.iterator();
+        while (true) {
+            try {
+                return list(connection, parameters, columns.next());
+            } catch (SQLException e) {
+                // During a rolling upgrade, a node of an older release may have answered.
+                if (!SqlState.UNDEFINED_COLUMN.equals(e.getSQLState()) || !columns.hasNext()) {
+                    throw e;
+                }
             }
-            // During a rolling upgrade, a node of an older release may have answered.
-            return list(connection, parameters, SequenceDescription.COLUMNS);
         }
     }
 

@@ -410,6 +410,10 @@ components:
           type: string
           format: date
           description: The first date that is still open.
+        status:
+          type: string
+          enum: [damaged, loading]
+          description: Why the sequence refuses draws. Absent if it does not.
         counters:
           allOf: [{ $ref: "#/components/schemas/number" }]
           description: >

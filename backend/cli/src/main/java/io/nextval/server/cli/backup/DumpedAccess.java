@@ -1,11 +1,13 @@
-package io.nextval.server.cli.importing;
+package io.nextval.server.cli.backup;
 
-import io.nextval.server.cli.backup.DumpPages;
+import io.nextval.sql.Parser;
+import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AlterSequenceOwner;
 import io.nextval.sql.statement.CreateSchema;
 import io.nextval.sql.statement.CreateUser;
 import io.nextval.sql.statement.Grant;
+import io.nextval.sql.statement.GrantMonitor;
 import io.nextval.sql.statement.Statement;
 import io.nextval.sql.statement.UserReference;
 
@@ -27,11 +29,7 @@ import java.util.Set;
  * its users and schemas before its sequences, so an interrupted restore either is not in use yet,
  * or has all of them.
  */
-final class DumpedAccess {
-
-    /** The remark about everything that is withheld. */
-    static final String WITHHELD =
-            "not restored, because the cluster is in use; add --with-privileges to restore it";
+public final class DumpedAccess {
 
     private final boolean givesAll;
     private final Set<String> users = new HashSet<>();
@@ -46,7 +44,12 @@ final class DumpedAccess {
     /** False if only a superuser could have read the cluster's users. */
     private boolean known = true;
 
-    DumpedAccess(Connection cluster, String dumpedClusterId, boolean requested)
+    /**
+     * Reads what the cluster has.
+     *
+     * @param requested whether the user has asked for all users and privileges of the dump
+     */
+    public DumpedAccess(Connection cluster, String dumpedClusterId, boolean requested)
             throws SQLException {
         boolean same = false;
         try {
@@ -76,14 +79,14 @@ final class DumpedAccess {
     }
 
     /** Whether the cluster has what a statement about a user, a role or a schema gives. */
-    boolean has(Statement statement) {
+    public boolean has(Statement statement) {
         return statement instanceof CreateUser create
                 ? users.contains(create.name())
                 : present.contains(statement.toSql());
     }
 
     /** Whether such a statement may run. A schema that the import creates gets its privileges. */
-    boolean allows(Statement statement) {
+    public boolean allows(Statement statement) {
         if (statement instanceof CreateUser create && !givesAll && known) {
             missing.add(create.name());
         }
@@ -95,8 +98,30 @@ final class DumpedAccess {
                         && !schemas.contains(target.names().get(0)));
     }
 
+    /** Whether a statement of the dump would give a user or a privilege back without a request. */
+    public boolean givesBack(String sql) {
+        boolean candidate =
+                sql.startsWith("CREATE USER ")
+                        || sql.startsWith("GRANT ")
+                        || sql.contains(" OWNER TO ");
+        if (givesAll || !candidate) {
+            return false;
+        }
+        try {
+            Statement statement = Parser.parseStored(sql);
+            return (statement instanceof CreateUser
+                            || statement instanceof Grant
+                            || statement instanceof GrantMonitor
+                            || statement instanceof AlterSequenceOwner)
+                    && !has(statement)
+                    && !allows(statement);
+        } catch (SqlException ofANewerRelease) {
+            return true;
+        }
+    }
+
     /** The part of a statement that names no withheld user; null if nothing is left. */
-    @Nullable Statement withoutMissingUsers(Statement statement) {
+    public @Nullable Statement withoutMissingUsers(Statement statement) {
         if (statement instanceof Grant grant) {
             List<UserReference> left =
                     grant.grantees().stream()
