@@ -1,5 +1,7 @@
 package io.nextval.server.state;
 
+import io.nextval.server.state.sequences.Invariants;
+
 import org.jspecify.annotations.Nullable;
 
 /** The numbers that whole steps lead to from an origin, the origin included. Immutable. */
@@ -37,5 +39,11 @@ public record Grid(long origin, long step) {
         return step > 0
                 ? Long.divideUnsigned(bound - origin, step)
                 : Long.divideUnsigned(origin - bound, -step);
+    }
+
+    /** Whether ADVANCE COUNTERS moves a counter from the first position to the second. */
+    public static boolean isForward(
+            long from, boolean fromCalled, long to, boolean toCalled, long increment) {
+        return Invariants.isForward(from, fromCalled, to, toCalled, increment);
     }
 }

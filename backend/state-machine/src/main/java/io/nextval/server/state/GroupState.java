@@ -27,6 +27,7 @@ import io.nextval.server.state.sequences.TransferWriter;
 import io.nextval.server.state.snapshot.SnapshotReader;
 import io.nextval.server.state.snapshot.SnapshotWriter;
 import io.nextval.server.state.view.CounterReader;
+import io.nextval.server.state.view.DamagedSequence;
 import io.nextval.server.state.view.DumpedKeys;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.KnownNode;
@@ -519,6 +520,26 @@ public final class GroupState {
 
     public SequenceTable sequences() {
         return sequences;
+    }
+
+    /** Whether the log had a check of the sequences, so that commands keep the invariants. */
+    public boolean enforcesInvariants() {
+        return sequences.damage().enforced();
+    }
+
+    /** Whether the log should get a check of the sequences. Any thread. */
+    public boolean wantsCheck() {
+        return sequences.damage().wantsCheck();
+    }
+
+    /** How many sequences are damaged. Any thread. */
+    public int damagedCount() {
+        return sequences.damage().count();
+    }
+
+    /** The first of the damaged sequences, by id. */
+    public List<DamagedSequence> damaged(int most, long nowMillis) {
+        return sequences.damage().list(most, nowMillis);
     }
 
     public ClientTable clients() {

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.backup;
 
-import io.nextval.server.state.sequences.Invariants;
+import io.nextval.server.state.Grid;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
@@ -47,8 +47,7 @@ public final class CounterPositions {
     /** Whether a counter at the first position would issue a value that the second has passed. */
     public static boolean isBehind(
             AdvanceCounters.Position one, AdvanceCounters.Position other, long increment) {
-        return Invariants.isForward(
-                one.value(), one.called(), other.value(), other.called(), increment);
+        return Grid.isForward(one.value(), one.called(), other.value(), other.called(), increment);
     }
 
     /** The date by which dumps name the counter that a document's date selects. */

@@ -7,7 +7,6 @@ import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.sequences.Damage;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +42,7 @@ public final class SequenceChecks {
             if (!replica.keepsUp()) {
                 continue; // The rest of the log may repair what the replica shows now.
             }
-            int damaged = replica.state().sequences().damage().count();
+            int damaged = replica.state().damagedCount();
             if (damaged > Objects.requireNonNullElse(logged.put(replica.group(), damaged), 0)) {
                 LOG.warn(
                         "group {}: damaged sequences that refuse draws: {}; nextval status shows how to repair them",
@@ -69,11 +68,11 @@ public final class SequenceChecks {
 
     /** The first check is the leader's job. Later, any replica asks that has found new damage. */
     private boolean isDue(GroupReplica replica) {
-        Damage damage = replica.state().sequences().damage();
+
         CompletableFuture<Answer> last = underWay.get(replica.group());
         return replica.group() != GroupState.CATALOG_GROUP
-                && damage.wantsCheck()
-                && (replica.leading() || damage.enforced())
+                && replica.state().wantsCheck()
+                && (replica.leading() || replica.state().enforcesInvariants())
                 && (last == null || last.isDone());
     }
 

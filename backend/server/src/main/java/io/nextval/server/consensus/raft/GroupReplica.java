@@ -480,9 +480,7 @@ public final class GroupReplica implements AutoCloseable {
         leadingSinceNanos = System.nanoTime();
         stampIfReadable(state());
         proposer.lead(stateTimeMillis);
-        if (group != GroupState.CATALOG_GROUP
-                && nodes.get().size() == 1
-                && state().sequences().damage().wantsCheck()) {
+        if (group != GroupState.CATALOG_GROUP && nodes.get().size() == 1 && state().wantsCheck()) {
             // A single node need not ask anybody, so no draw gets ahead of the check.
             var unused = submit(new CheckSequencesCommand());
         }

@@ -177,12 +177,8 @@ public final class ClusterStatusCollector implements AutoCloseable {
                             null));
         }
         for (GroupReplica replica : view.replicas()) {
-            if (replica.state().sequences().damage().count() > 0) {
-                replica.lastKnown(
-                                state ->
-                                        state.sequences()
-                                                .damage()
-                                                .list(DAMAGED_NAMED_MAX, state.logTimeMillis()))
+            if (replica.state().damagedCount() > 0) {
+                replica.lastKnown(state -> state.damaged(DAMAGED_NAMED_MAX, state.logTimeMillis()))
                         .forEach(damaged -> all.add(Problem.of(damaged, replica.group())));
             }
         }

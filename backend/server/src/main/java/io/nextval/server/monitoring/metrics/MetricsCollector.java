@@ -160,8 +160,7 @@ record MetricsCollector(
         families.gauge(Metric.GROUP_APPLIED_ENTRIES, replica.state().appliedEntries(), group);
         GroupSize size = replica.lastKnown(GroupState::size);
         families.gauge(Metric.SEQUENCES, size.sequences(), group);
-        families.gauge(
-                Metric.DAMAGED_SEQUENCES, replica.state().sequences().damage().count(), group);
+        families.gauge(Metric.DAMAGED_SEQUENCES, replica.state().damagedCount(), group);
         families.gauge(Metric.CLIENTS, size.clients(), group);
         families.gauge(Metric.ANSWERS_KEPT, size.answers(), group);
         families.gauge(Metric.LOG_SIZE_BYTES, replica.logBytes(), group);
