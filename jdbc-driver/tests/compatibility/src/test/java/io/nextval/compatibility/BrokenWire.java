@@ -73,6 +73,8 @@ final class BrokenWire implements AutoCloseable {
                 Socket server = new Socket();
                 server.connect(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), target), 5_000);
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
                 accepted.incrementAndGet();
                 sockets.add(client);
                 sockets.add(server);

@@ -96,8 +96,13 @@ final class PoolFaultIT {
 
     @Test
     void noErrorReachesTheApplicationWhenConnectionsAreReset() throws Exception {
-        NodeProcess node = clusters.start(1).nodes().get(0);
-        try (BrokenWire wire = BrokenWire.to(node.address().clientPort())) {
+        NodeAddress address = NodeAddress.create("n1", clusters.newDirectory());
+        try (BrokenWire wire = BrokenWire.to(address.clientPort())) {
+            // The driver also tries the advertised address, which must not lead around the proxy.
+            List<String> arguments = new ArrayList<>(address.arguments());
+            arguments.addAll(List.of("--advertise", "127.0.0.1:" + wire.port()));
+            NodeProcess node = clusters.launch(address, arguments);
+            await("the node").atMost(PATIENCE).until(() -> node.log().contains(" ready: "));
             String url = "jdbc:nextval://127.0.0.1:" + wire.port() + "/public";
             try (Connection connection = DriverManager.getConnection(url)) {
                 Sql.execute(connection, "CREATE SEQUENCE " + SEQUENCE);

@@ -126,7 +126,7 @@ public final class Importer {
         others.remove(finding.source());
         return "the name collides with "
                 + String.join(", ", others)
-                + "; import one --schema at a time, each into a schema of its own with --to, or name the sequences of columns with --column-names";
+                + "; import them into separate schemas, one --schema at a time, or name the sequences of columns with --column-names";
     }
 
     private Outcome bring(Finding finding) {

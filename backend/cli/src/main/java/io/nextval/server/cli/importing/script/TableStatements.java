@@ -39,6 +39,7 @@ final class TableStatements {
                         contents.because(
                                 "the table " + place.object() + " is defined a second time"));
             }
+            skipDefinition();
             return;
         } else if (old != null) {
             contents.drop(old);
@@ -59,6 +60,19 @@ final class TableStatements {
         Unknown earlier = contents.mayExist();
         if (once && earlier != null) {
             contents.fail(table, earlier);
+        }
+    }
+
+    /** A query here may be the next statement, in a script that lacks a semicolon. */
+    private void skipDefinition() throws IOException {
+        while (tokens.next()) {
+            if (tokens.word().equals("SELECT")) {
+                Unknown why = contents.because("CREATE TABLE of a table that exists has a query");
+                Words words = tokens.restAsWords();
+                words.add("SELECT");
+                contents.code().run(words, why);
+                return;
+            }
         }
     }
 
