@@ -273,8 +273,14 @@ final class GeneratedRestoreIT {
     private static void importTwice(String from, LocalNode target, boolean withAccess)
             throws SQLException {
         for (int i = 0; i < 2; i++) {
-            Run run = Run.of("import", "--from", from, "--to", target.url(), "--margin=0").done();
-            assertThat(run.out()).doesNotContain("--with-privileges");
+            Run run = Run.of("import", "--from", from, "--to", target.url(), "--margin=0");
+            assertThat(
+                            run.out()
+                                    .lines()
+                                    .map(line -> line.replaceAll(" +", " "))
+                                    .filter(line -> line.contains("| failed")))
+                    .isEmpty();
+            assertThat(run.done().out()).doesNotContain("--with-privileges");
             assertRestored(target, withAccess);
         }
         assertNextNumbers(target, name -> true);

@@ -185,6 +185,36 @@ final class UnfinishedLoadIT {
     }
 
     @Test
+    void aKeyThatWasReconciledWithAnotherDateThanItsAccountComesBack() throws Exception {
+        StoredState.run(
+                old, YEARLY + " WITH ACCOUNTS", "SELECT nextval('inv', on_date => '2025-02-03')");
+        Path pairs =
+                Files.writeString(
+                        directory.resolve("pairs.csv"), "key,number,date\nk,1,2025-04-05\n");
+        Run.of("reconcile", "--to", old, "--sequence", "inv", "--from", pairs.toString()).done();
+
+        Run.of("import", "--from", dump(), "--to", here).done();
+
+        assertThat(code(here, 2026, "k")).isEqualTo("2025-0001");
+    }
+
+    @Test
+    void aLoadThatEndedBeforeItsCountersContinues() throws SQLException {
+        String create = "CREATE SEQUENCE inv WITH SERIES INCREMENT 10 WITH ACCOUNTS";
+        StoredState.run(
+                old,
+                create,
+                "SELECT setval('inv', 5, false, series => 'x')",
+                "SELECT nextval('inv', series => 'x')",
+                "ALTER SEQUENCE inv NEW COUNTERS SKIP 3");
+        StoredState.run(here, create + " LOADING", "ALTER SEQUENCE inv NEW COUNTERS SKIP 3");
+
+        Run.of("import", "--from", dump(), "--to", here).done();
+
+        assertThat(Sql.rows(here, "SELECT nextval('inv', series => 'x')")).containsExactly("15");
+    }
+
+    @Test
     void theDumpedClusterIsInUseEvenWithoutSequences() throws SQLException {
         Sql.execute(old, "CREATE USER eve PASSWORD 'another password'");
         String dump = dump();

@@ -101,7 +101,7 @@ final class RecordCheck implements Records.Sink {
                                 + " has number "
                                 + had.number()
                                 + " in the cluster");
-            } else if (had != null && had.day() != key.day()) {
+            } else if (had != null && had.day() != key.day() && !here.loading()) {
                 note(
                         name,
                         "conflict: the key of number "

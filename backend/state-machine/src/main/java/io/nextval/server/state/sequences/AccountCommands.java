@@ -258,7 +258,9 @@ public final class AccountCommands {
                 .run(
                         sequence,
                         counter,
-                        batch.checkOnly() ? Use.CHECK : backup ? Use.LOAD : Use.RESTORE,
+                        batch.checkOnly()
+                                ? (backup ? Use.CHECK_LOAD : Use.CHECK)
+                                : (backup ? Use.LOAD : Use.RESTORE),
                         ordered(
                                 one ->
                                         new AccountRestore(table, one, backup, nowMillis)

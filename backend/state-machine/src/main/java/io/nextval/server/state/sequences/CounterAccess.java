@@ -46,6 +46,8 @@ public final class CounterAccess {
         LOAD,
         /** Looks for conflicts with such accounts, and creates nothing. */
         CHECK,
+        /** Like {@link #CHECK} for a backup, whose load states the position of a new counter. */
+        CHECK_LOAD,
         /** Like {@link #SET}, for a caller that has checked the room, or needs none. */
         RECOVER
     }
@@ -107,17 +109,23 @@ public final class CounterAccess {
                     selection.isPeriodClosed()
                             && Damage.of(selection.whole(), selection.key()) == null;
             case END, RESTORE, RECOVER -> !exists && selection.isPeriodClosed();
-            case FORGET, LOAD, CHECK -> false;
+            case FORGET, LOAD, CHECK, CHECK_LOAD -> false;
         };
     }
 
     private static boolean skipsMargin(Counters counters, Use use) {
-        return counters.skip() > 0 && use != Use.SET && use != Use.RECOVER && use != Use.FORGET;
+        return counters.skip() > 0
+                && use != Use.SET
+                && use != Use.RECOVER
+                && use != Use.FORGET
+                && use != Use.CHECK_LOAD;
     }
 
     /** An unknown counter has numbers to settle only within its margin. */
     private static boolean creates(Counters counters, Use use) {
-        return use == Use.END ? counters.skip() > 0 : use != Use.FORGET && use != Use.CHECK;
+        return use == Use.END
+                ? counters.skip() > 0
+                : use != Use.FORGET && use != Use.CHECK && use != Use.CHECK_LOAD;
     }
 
     private @Nullable Answer noRoom(Selection selection, Use use) {

@@ -177,6 +177,7 @@ public final class KeyCommands {
                 conflicts.add(
                         "the key of number " + key.number() + " has number " + known + " here");
             } else if (known != null
+                    && !sequence.definition().loading()
                     && table.keys().tag(key.hash(), sequence.keyHistory()) != key.tag()) {
                 conflicts.add("the key of number " + key.number() + " has another date here");
             } else if (known == null) {
@@ -197,13 +198,23 @@ public final class KeyCommands {
         return unknown;
     }
 
+    /**
+     * A load derives keys from the accounts before it gets the keys themselves. The dates differ if
+     * a key was reconciled with an account of another date; the key's own date gives its text.
+     */
+    private boolean redates(Sequence sequence, Added key, int history) {
+        return sequence.definition().loading()
+                && table.keys().tag(key.hash(), history) != key.tag();
+    }
+
     private Answer add(Sequence sequence, List<Added> added, long nowMillis) {
         int history = table.keyOwners().historyOf(sequence);
         int ahead = 0;
         for (Added key : added) {
             if (!Invariants.hasPassedKey(sequence, key.tag(), key.number())) {
                 ahead++;
-            } else if (table.keys().find(key.hash(), history, nowMillis) == null) {
+            } else if (table.keys().find(key.hash(), history, nowMillis) == null
+                    || redates(sequence, key, history)) {
                 table.keys()
                         .put(
                                 key.hash(),
