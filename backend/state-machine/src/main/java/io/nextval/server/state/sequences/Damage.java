@@ -53,7 +53,7 @@ public final class Damage {
         enforced = true;
     }
 
-    /** Whether the log should get a {@link CheckSequencesCommand}. Any thread. */
+    /** Whether the log should get a {@code CheckSequencesCommand}. Any thread. */
     public boolean wantsCheck() {
         return !enforced || unrecorded;
     }
