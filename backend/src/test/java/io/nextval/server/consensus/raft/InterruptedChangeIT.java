@@ -113,8 +113,9 @@ class InterruptedChangeIT {
     void aLeaderIsElectedInTheMiddleOfAPromotion() throws Exception {
         try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
             Roles roles = Roles.withLearner(nodes);
-            List.of(roles.second(), roles.third(), roles.fourth()).forEach(nodes::stop);
-            assertThatThrownBy(() -> nodes.change(now -> now.promoted(roles.fourth())))
+            List<String> others = List.of(roles.second(), roles.third(), roles.fourth());
+            assertThatThrownBy(
+                            () -> nodes.changeWithout(others, now -> now.promoted(roles.fourth())))
                     .isInstanceOf(IOException.class);
 
             nodes.restart(roles.second());
@@ -131,8 +132,9 @@ class InterruptedChangeIT {
     void aLeaderThatIsElectedDuringTheRemovalOfALearnerCanAddLearners() throws Exception {
         try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
             Roles roles = Roles.withLearner(nodes);
-            List.of(roles.second(), roles.third()).forEach(nodes::stop);
-            assertThatThrownBy(() -> nodes.change(now -> now.without(roles.fourth())))
+            List<String> others = List.of(roles.second(), roles.third());
+            assertThatThrownBy(
+                            () -> nodes.changeWithout(others, now -> now.without(roles.fourth())))
                     .isInstanceOf(IOException.class);
             nodes.restart(roles.second());
             GroupReplica leader = nodes.group(nodes.leader());
@@ -167,9 +169,9 @@ class InterruptedChangeIT {
     void aLeaderIsElectedAfterTheOldOneReachedOnlyTheNodeThatItWasDemoting() throws Exception {
         try (LocalGroup nodes = new LocalGroup(directory, FOUR_IDS)) {
             Roles roles = Roles.of(nodes);
-            nodes.stop(roles.second());
-            nodes.stop(roles.third());
-            assertThatThrownBy(() -> nodes.change(now -> now.demoted(roles.fourth())))
+            List<String> others = List.of(roles.second(), roles.third());
+            assertThatThrownBy(
+                            () -> nodes.changeWithout(others, now -> now.demoted(roles.fourth())))
                     .isInstanceOf(IOException.class);
             assertThat(nodes.group(roles.leader()).learners()).containsExactly(roles.fourth());
 

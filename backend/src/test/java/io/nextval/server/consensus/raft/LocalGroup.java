@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 
@@ -49,6 +50,21 @@ final class LocalGroup implements AutoCloseable {
         String leader = leader();
         GroupPeers now = group(leader).peers();
         node(leader).change(group(leader), now, change.apply(now));
+    }
+
+    /**
+     * Has the leader try a change that these nodes miss, and then stops them. They only refuse
+     * entries at first: stopping takes so long that the leader might step down before the change.
+     */
+    void changeWithout(List<String> ids, UnaryOperator<GroupPeers> change) throws IOException {
+        for (String id : ids) {
+            PeerRpcType.refuseEntries(Objects.requireNonNull(group(id).division()).getRaftServer());
+        }
+        try {
+            change(change);
+        } finally {
+            ids.forEach(this::stop);
+        }
     }
 
     String leader() {
