@@ -1,7 +1,10 @@
 package io.nextval.server.cluster;
 
 import io.nextval.server.cluster.consistency.ConsistencyCheck;
+import io.nextval.server.cluster.control.Controller;
+import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HeapPlan;
@@ -35,6 +38,7 @@ public final class ClusterView {
     private final TwoPhaseCommitCoordinator coordinator;
     private final PeerStatusExchange others;
     private final ConsistencyCheck consistency;
+    private final Controller controller;
     private final Readiness readiness;
     private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
     private volatile boolean fullWithoutBudget;
@@ -46,8 +50,10 @@ public final class ClusterView {
             String nodeId,
             TwoPhaseCommitCoordinator coordinator,
             PeerStatusExchange others,
-            ConsistencyCheck consistency) {
+            ConsistencyCheck consistency,
+            Controller controller) {
         this.consistency = consistency;
+        this.controller = controller;
         this.others = others;
         this.raft = raft;
         this.config = config;
@@ -80,6 +86,21 @@ public final class ClusterView {
     /** What this node finds when it compares its replicas with those of the others. */
     public ConsistencyCheck consistency() {
         return consistency;
+    }
+
+    /** The health of the nodes and groups; null while this node starts. */
+    public @Nullable ClusterHealth health() {
+        return controller.health();
+    }
+
+    /** What this node's planner has found due or blocked. */
+    public List<Action> actions() {
+        return controller.actions();
+    }
+
+    /** Why {@link #slots} is empty. */
+    public String bootstrapStatus() {
+        return GroupHealthProbe.bootstrapStatus(catalog());
     }
 
     /** How full the replicated state is; about a second old. */

@@ -1,11 +1,12 @@
 package io.nextval.server.cluster;
 
-import io.nextval.server.cluster.bootstrap.SlotAssigner;
+import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.GroupState;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -50,6 +51,9 @@ final class GroupHealthProbe {
             return CompletableFuture.completedFuture(name() + " has no leader");
         } else if (!replica.hasAppliedTerm()) {
             return CompletableFuture.completedFuture(name() + " is not up to date here");
+        } else if (catalog.state().slots().isEmpty() && !replica.state().hadSlots()) {
+            return CompletableFuture.completedFuture(
+                    replica == catalog ? bootstrapStatus(catalog) : name() + " has no slots yet");
         } else if (replica.leading() && !hasSlots(replica.state())) {
             return CompletableFuture.completedFuture(name() + " has no slots yet");
         }
@@ -57,6 +61,15 @@ final class GroupHealthProbe {
                 .completeOnTimeout(
                         name() + " does not answer", ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(unanswered -> name() + " does not answer");
+    }
+
+    /** Why this node's replica of the catalog has no slot map. */
+    static String bootstrapStatus(GroupReplica catalog) {
+        Set<String> awaited =
+                BootstrapRules.unregistered(catalog.peers(), catalog.state().knownNodes());
+        return awaited.isEmpty() || !catalog.keepsUp()
+                ? "the catalog has no slots yet"
+                : BootstrapRules.waitingFor(awaited);
     }
 
     private synchronized CompletableFuture<Boolean> probe() {
@@ -85,7 +98,7 @@ final class GroupHealthProbe {
     }
 
     private boolean hasSlots(GroupState state) {
-        return state.hadSlots() || !SlotAssigner.awaitsSlots(state, catalog.state().slots());
+        return state.hadSlots() || !BootstrapRules.awaitsSlots(state, catalog.state().slots());
     }
 
     private String name() {

@@ -4,19 +4,22 @@ import io.nextval.server.cluster.bootstrap.ClusterBootstrap;
 import io.nextval.server.cluster.bootstrap.ClusterJoin;
 import io.nextval.server.cluster.bootstrap.ControlRequestHandler;
 import io.nextval.server.cluster.bootstrap.NodeIntroduction;
-import io.nextval.server.cluster.bootstrap.RemovalCheck;
+import io.nextval.server.cluster.bootstrap.NodeRegistration;
 import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
 import io.nextval.server.cluster.consistency.ConsistencyCheck;
+import io.nextval.server.cluster.control.ControlPlane;
+import io.nextval.server.cluster.control.HeartbeatExchange;
+import io.nextval.server.cluster.control.RaftGroups;
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.LostDirectoryMessages;
 import io.nextval.server.cluster.directory.NodeIdentity;
-import io.nextval.server.cluster.groups.GroupController;
-import io.nextval.server.cluster.leadership.LeadershipTransfer;
-import io.nextval.server.cluster.leadership.TransferCandidates;
-import io.nextval.server.cluster.membership.MembershipController;
+import io.nextval.server.cluster.health.Heartbeat;
+import io.nextval.server.cluster.membership.NodeTracker;
 import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.config.HeapPlan;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
@@ -56,11 +59,11 @@ public final class NodeGroups implements AutoCloseable {
     private final Consumer<StartupException> fatal;
     private volatile @Nullable StaleDataDirectoryGuard staleGuard;
     private @Nullable RaftNode raft;
-    private volatile @Nullable MembershipController membership;
+    private volatile @Nullable NodeTracker tracker;
     private final PeerStatusExchange others;
     private @Nullable MaintenanceLoop maintenance;
     private @Nullable TwoPhaseCommitCoordinator coordinator;
-    private @Nullable GroupController groupController;
+    private volatile @Nullable ControlPlane control;
     private @Nullable ConsistencyCheck consistency;
 
     /** Locks the data directory; TLS between the nodes is as the configuration says. */
@@ -167,20 +170,18 @@ public final class NodeGroups implements AutoCloseable {
         }
         RaftNode opened = open(known);
         raft = opened;
-        port.announce(peerList(known));
-        TransferCandidates transferCandidates =
-                new TransferCandidates(
-                        config.id(),
-                        others,
-                        opened.replicas(),
-                        opened::diskOverdue,
-                        opened::diskSlow);
+        Heartbeat starting =
+                Heartbeat.starting(
+                        ClusterVersion.CURRENT, HeapPlan.ofNode(config.embedded()).heapBytes());
+        HeartbeatExchange.answer(others, this::heartbeatAddress, () -> heartbeat(starting));
         port.answerWith(
                 new ControlRequestHandler(
                         () -> nodeIntroduction(incarnation),
                         opened.replicas(),
                         this::answerStaleCheck,
                         others::answer));
+        // Last, because a node that serves this call and no questions passes for the first release.
+        port.announce(peerList(known));
         if (known == null) {
             known = saveIdentity(ClusterBootstrap.find(opened, port, config, directory, stopped));
             opened.belongTo(known.clusterId(), known.groups());
@@ -201,23 +202,45 @@ public final class NodeGroups implements AutoCloseable {
             staleGuard = new StaleDataDirectoryGuard(known, config, directory, port, tls, fatal);
         }
         staleGuard.check(opened);
-        NodeIdentity belongs = known;
-        membership = new MembershipController(opened, tls, belongs, directory, others, fatal);
+        return startServices(opened, known, record, starting);
+    }
+
+    private ClusterView startServices(
+            RaftNode opened, NodeIdentity known, NodeRecord record, Heartbeat starting) {
+        NodeTracker nodes = new NodeTracker(opened, tls, known, directory, fatal);
+        tracker = nodes;
+        TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
+        coordinator = running;
+        RaftGroups groups = new RaftGroups(opened, known, directory, nodes, running);
+        ControlPlane plane = new ControlPlane(opened, groups, known, starting, others);
+        control = plane;
         maintenance =
                 new MaintenanceLoop(
                         opened,
-                        transferCandidates,
-                        record,
-                        config.zone(),
-                        () -> RemovalCheck.removed(opened, belongs),
+                        nodes,
+                        new NodeRegistration(opened, record, config.zone(), fatal),
                         !config.embedded(),
-                        fatal);
-        TwoPhaseCommitCoordinator running = new TwoPhaseCommitCoordinator(opened.replicas());
-        coordinator = running;
-        groupController = new GroupController(opened, belongs, directory, running);
-        consistency = new ConsistencyCheck(opened, belongs.peerId(), others);
+                        groups::markWarm);
+        consistency = new ConsistencyCheck(opened, known.peerId(), others);
         return new ClusterView(
-                opened, config, belongs.clusterId(), config.id(), running, others, consistency);
+                opened,
+                config,
+                known.clusterId(),
+                config.id(),
+                running,
+                others,
+                consistency,
+                plane.controller());
+    }
+
+    private String heartbeatAddress() {
+        UUID cluster = clusterId();
+        return cluster == null ? "" : HeartbeatExchange.address(cluster, config.id());
+    }
+
+    private Heartbeat heartbeat(Heartbeat starting) {
+        ControlPlane running = control;
+        return running == null ? starting : running.controller().heartbeat();
     }
 
     /** Has the cluster let this node in; a node that it refuses leaves nothing behind. */
@@ -284,7 +307,7 @@ public final class NodeGroups implements AutoCloseable {
         if (known == null) {
             return new NodeIntroduction(config.id(), incarnation, null, 0, config.peers());
         }
-        MembershipController running = membership;
+        NodeTracker running = tracker;
         Map<String, HostPort> nodes =
                 new TreeMap<>(running == null ? known.peers() : running.nodes());
         nodes.put(known.peerId(), port.address()); // the catalog may not know yet that it moved
@@ -295,7 +318,7 @@ public final class NodeGroups implements AutoCloseable {
     /** Where the others are found, by the names of their peers. */
     private Map<String, HostPort> otherNodes() {
         NodeIdentity known = identity;
-        MembershipController running = membership;
+        NodeTracker running = tracker;
         if (known == null || running == null) {
             return Map.of();
         }
@@ -309,13 +332,12 @@ public final class NodeGroups implements AutoCloseable {
         return guard == null ? ControlRequestHandler.LATER : guard.answer(question);
     }
 
-    /** Transfers this node's leaderships before it stops; see {@link LeadershipTransfer}. */
+    /** Transfers this node's leaderships before it stops; see {@link ControlPlane#handOver}. */
     public void transferLeaderships() {
-        MembershipController running = membership;
-        if (running != null && maintenance != null && raft != null) {
-            running.close();
+        ControlPlane running = control;
+        if (running != null && maintenance != null) {
             maintenance.close();
-            LeadershipTransfer.transferAll(raft, config.id());
+            running.handOver();
         }
     }
 
@@ -324,17 +346,15 @@ public final class NodeGroups implements AutoCloseable {
         if (consistency != null) {
             consistency.close();
         }
-        others.close();
-        if (groupController != null) {
-            groupController.close();
-        }
-        if (coordinator != null) {
-            coordinator.close();
-        }
-        MembershipController running = membership;
+        ControlPlane running = control;
         if (running != null) {
             running.close();
         }
+        others.close();
+        if (coordinator != null) {
+            coordinator.close();
+        }
+
         if (maintenance != null) {
             maintenance.close();
         }

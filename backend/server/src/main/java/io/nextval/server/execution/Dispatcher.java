@@ -48,6 +48,7 @@ import io.nextval.wire.SetValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -309,18 +310,14 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             replica.propose(proposal);
             return;
         }
-        // Nodes of older versions could not read it in their log.
-        var unused =
-                replica.allSupport(proposal.command())
-                        .thenAccept(
-                                all -> {
-                                    if (all) {
-                                        replica.propose(proposal);
-                                    } else {
-                                        replies.reply(
-                                                requestId, FailureFrames.unread(feature, group));
-                                    }
-                                });
+        Map<String, Integer> older = replica.heldBackBy(proposal.command());
+        if (older.isEmpty()) {
+            replica.propose(proposal);
+        } else if (view.slots().isEmpty()) {
+            replies.reply(requestId, FailureFrames.bootstrapping(view.bootstrapStatus()));
+        } else {
+            replies.reply(requestId, FailureFrames.unread(feature, group, older));
+        }
     }
 
     /** Nobody else would notice what is thrown here, and the client would wait for nothing. */

@@ -69,7 +69,8 @@ public final class Periodic {
         }
     }
 
-    private static void run(ScheduledExecutorService thread, String name, Runnable task) {
+    /** Runs a task of this executor once, and logs its failure. */
+    public static void run(ScheduledExecutorService thread, String name, Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {

@@ -1,6 +1,5 @@
 package io.nextval.server.consensus.raft;
 
-import static io.nextval.server.command.Feature.MEMBERS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -12,7 +11,6 @@ import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
 
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Test;
@@ -40,36 +38,6 @@ class LeaderLinkIT {
     @TempDir Path directory;
 
     @Test
-    void asksTheMembersThatThereAre() throws Exception {
-        try (PeerPort port2 = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
-                PeerPort port3 = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
-                RaftNode n2 = start("n2", port2);
-                RaftNode n3 = start("n3", port3)) {
-            n2.create(n2.replicas().get(0));
-            RaftGroupId group = n2.replicas().get(0).groupId();
-            List<RaftPeer> two = List.of(peer("n1", port2), peer("n2", port2));
-            List<RaftPeer> three = List.of(two.get(0), two.get(1), peer("n3", port3));
-
-            try (LeaderLink link =
-                    new LeaderLink(
-                            0,
-                            new PeerCapabilities(),
-                            peers -> PeerClient.ordering(group, peers, ServerTls.OFF))) {
-                assertThat(link.allSupport(MEMBERS, two.subList(0, 1), SELF).join()).isTrue();
-                assertThat(link.allSupport(MEMBERS, two, SELF).join()).isTrue();
-                assertThat(link.allSupport(MEMBERS, three, SELF).join())
-                        .as("n3 does not have the group yet")
-                        .isFalse();
-
-                n3.create(n3.replicas().get(0));
-                await().atMost(Duration.ofSeconds(20))
-                        .until(() -> link.allSupport(MEMBERS, three, SELF).join());
-            }
-        }
-        assertThat(fatal).isEmpty();
-    }
-
-    @Test
     void dropsQueuedCommandsThatNobodyWaitsFor() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node = start("n2", port)) {
@@ -83,7 +51,6 @@ class LeaderLinkIT {
             try (LeaderLink link =
                     new LeaderLink(
                             0,
-                            new PeerCapabilities(),
                             members -> {
                                 var unused = reachable.join();
                                 return PeerClient.ordering(
@@ -137,9 +104,7 @@ class LeaderLinkIT {
 
     private static LeaderLink link(GroupReplica replica) {
         return new LeaderLink(
-                0,
-                new PeerCapabilities(),
-                peers -> PeerClient.ordering(replica.groupId(), peers, ServerTls.OFF));
+                0, peers -> PeerClient.ordering(replica.groupId(), peers, ServerTls.OFF));
     }
 
     private static RaftPeer peer(String id, PeerPort port) {

@@ -98,7 +98,7 @@ final class LocalCluster implements AutoCloseable {
         }
         try {
             GroupPeers next =
-                    target.next(now, node.id(), peer -> node.raft().caughtUp(node.replica(), peer));
+                    target.next(now, node.id(), peer -> node.replica().following().contains(peer));
             if (next != null) {
                 lastChange = node.id() + " began " + next;
                 node.raft().change(node.replica(), now, next);
@@ -106,7 +106,7 @@ final class LocalCluster implements AutoCloseable {
             } else if (!target.wanted().contains(node.id())) {
                 List<String> live =
                         target.wanted().stream()
-                                .filter(peer -> node.raft().caughtUp(node.replica(), peer))
+                                .filter(peer -> node.replica().following().contains(peer))
                                 .toList();
                 String successor = GroupLayout.leader(now, node.id(), live, target.nodes());
                 if (!successor.equals(node.id())) {

@@ -74,6 +74,8 @@ public interface CommandHandler<R> {
 
     R apply(CheckSequencesCommand command);
 
+    R apply(SetClusterVersionCommand command);
+
     R apply(RemoveNodeCommand command);
 
     R apply(ReserveCommand command);

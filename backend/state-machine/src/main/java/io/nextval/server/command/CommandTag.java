@@ -50,6 +50,7 @@ public enum CommandTag {
     OFFER(42, OfferCommand::read),
     CHUNK(43, ChunkCommand::read),
     CHECK_SEQUENCES(44, CheckSequencesCommand::read),
+    SET_CLUSTER_VERSION(45, SetClusterVersionCommand::read),
     RECORD_NODE(64, RecordNodeCommand::read),
     ASSIGN_SLOTS(65, AssignSlotsCommand::read),
     CREATE_SCHEMA(66, CreateSchemaCommand::read),

@@ -1,49 +1,45 @@
 package io.nextval.server.command;
 
-import java.util.List;
-import java.util.stream.Stream;
-
 /**
- * A set of commands that one version introduced. A node stops at a log entry that it cannot read,
- * so a leader proposes the first command of a feature only after the replicas have confirmed
- * support.
+ * A set of commands that one {@linkplain ClusterVersion version} introduced. A node stops at a log
+ * entry that it cannot read, so a leader proposes a command only if every node has that version.
  */
 public enum Feature {
     /** What every released version reads. */
-    BASE(""),
+    BASE(ClusterVersion.UNKNOWN),
+
     /** Commands of the wrapping driver, on behalf of a database. */
-    DATABASES("reads databases?"),
+    DATABASES(ClusterVersion.SECOND),
+
     /** Membership changes, and recording the positions of dropped sequences. */
-    MEMBERS("reads members?"),
+    MEMBERS(ClusterVersion.SECOND),
+
     /** Idempotency keys, accounts, and their sequence options. */
-    KEYS("reads keys?"),
+    KEYS(ClusterVersion.SECOND),
+
     /** Creating several sequences in one transaction. */
-    CREATIONS("reads creations?"),
+    CREATIONS(ClusterVersion.SECOND),
+
     /** An explicit {@code SET REPLICAS 3}, which differs from the default. */
-    REPLICAS("reads replicas?"),
+    REPLICAS(ClusterVersion.V0_2),
+
     /** Memory budgets. */
-    BUDGETS("reads budgets?"),
+    BUDGETS(ClusterVersion.V0_2),
+
     /** Log entries with the wall-clock time, and the commands of snapshot versions 9 and 10. */
-    STAMPS("reads stamps?"),
+    STAMPS(ClusterVersion.V0_2),
 
     /** {@link CheckSequencesCommand} with snapshot version 11, and the option LOADING. */
-    INVARIANTS("reads invariants?");
+    INVARIANTS(ClusterVersion.V0_3);
 
-    /** The features that a leader must ask about: all but {@link #BASE}. */
-    public static final List<Feature> NEGOTIATED =
-            Stream.of(values()).filter(feature -> feature != BASE).toList();
+    private final int version;
 
-    private final String question;
-
-    Feature(String question) {
-        this.question = question;
+    Feature(int version) {
+        this.version = version;
     }
 
-    /**
-     * What a leader sends to ask a node for its support. It is not a valid node id: an older node
-     * takes it for one, and so does not answer yes.
-     */
-    public String question() {
-        return question;
+    /** The version that a node needs to read these commands. */
+    public int version() {
+        return version;
     }
 }

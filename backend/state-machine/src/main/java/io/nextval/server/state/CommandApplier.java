@@ -56,6 +56,7 @@ import io.nextval.server.command.RemoveNodeCommand;
 import io.nextval.server.command.ReserveCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.command.SetBudgetCommand;
+import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetMonitorCommand;
@@ -154,7 +155,7 @@ final class CommandApplier implements CommandHandler<Answer> {
         if (command.groupKind() == (isCatalog ? GroupKind.SEQUENCER : GroupKind.CATALOG)) {
             return Refusals.otherKindOfGroup(group, isCatalog);
         } else if (command.feature() == Feature.INVARIANTS
-                && !isCatalog
+                && (!isCatalog || command instanceof SetClusterVersionCommand)
                 && (!sequences.damage().enforced() || command instanceof CheckSequencesCommand)) {
             stamp(now);
             sequences.damage().checkAll(now);
@@ -321,6 +322,12 @@ final class CommandApplier implements CommandHandler<Answer> {
     /** The first command of its feature has the same effect, so {@link #applyAs} does the work. */
     @Override
     public Answer apply(CheckSequencesCommand command) {
+        return Answers.DONE;
+    }
+
+    /** A group has this version once it enforces the invariants, which {@link #applyAs} ensures. */
+    @Override
+    public Answer apply(SetClusterVersionCommand command) {
         return Answers.DONE;
     }
 

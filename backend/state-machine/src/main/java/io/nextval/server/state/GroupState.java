@@ -1,6 +1,7 @@
 package io.nextval.server.state;
 
 import io.nextval.server.command.Batch;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.Feature;
@@ -373,6 +374,14 @@ public final class GroupState {
             case BUDGETS, STAMPS -> recent;
             case INVARIANTS -> sequences.damage().enforced();
         };
+    }
+
+    /** The {@link ClusterVersion} that this group's log proves for all nodes. Thread-safe. */
+    public int clusterVersion() {
+        if (knows(Feature.INVARIANTS)) {
+            return ClusterVersion.V0_3;
+        }
+        return knows(Feature.STAMPS) ? ClusterVersion.V0_2 : ClusterVersion.UNKNOWN;
     }
 
     /** Whether the group remembers how far dropped sequences were. Any thread. */

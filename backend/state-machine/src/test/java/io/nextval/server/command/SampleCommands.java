@@ -53,6 +53,7 @@ final class SampleCommands {
                                 .get(0)));
         all.addAll(counters());
         all.add(new CheckSequencesCommand());
+        all.add(new SetClusterVersionCommand(ClusterVersion.CURRENT));
         all.add(
                 new AlterSequenceCommand(
                         ticket,

@@ -8,6 +8,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.MisplacedLogs;
+import io.nextval.server.consensus.raft.RaftDirectory;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.consensus.transport.PeerPort;
 
@@ -68,7 +69,9 @@ public final class ClusterBootstrap {
         }
         int lost;
         try {
-            lost = RaftNode.lostGroup(directory.raft(), identity.clusterId(), identity.groups());
+            lost =
+                    RaftDirectory.lostGroup(
+                            directory.raft(), identity.clusterId(), identity.groups());
         } catch (IOException e) {
             throw new StartupException(
                     StartupException.EXIT_DATA,

@@ -5,6 +5,7 @@ import io.nextval.server.cluster.peers.PeerStatusExchange;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.BatchCodec;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.consensus.raft.GroupReplica;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -102,9 +104,9 @@ public final class ControlRequestHandler implements UnaryOperator<String> {
 
     private String admit(AdmitNodeCommand command) {
         try {
-            if (!groups.get(0).allSupport(command).get(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                return LATER
-                        + " not all its nodes were seen yet in a version that lets others join";
+            Map<String, Integer> older = groups.get(0).heldBackBy(command);
+            if (!older.isEmpty()) {
+                return LATER + " it admits no node while " + ClusterVersion.describe(older);
             }
             Answer answer = groups.get(0).submit(command).get(WAIT_SECONDS, TimeUnit.SECONDS);
             return answer instanceof Answer.Rejected no ? PeerRequests.text(no) : YES;

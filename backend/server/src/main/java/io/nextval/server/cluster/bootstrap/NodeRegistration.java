@@ -1,6 +1,9 @@
 package io.nextval.server.cluster.bootstrap;
 
+import io.nextval.server.cluster.health.Timing;
+import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.command.AdmitNodeCommand;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
 import io.nextval.server.config.StartupException;
@@ -10,11 +13,13 @@ import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.Answer;
 import io.nextval.server.text.ReplicatedTexts;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -32,6 +37,7 @@ public final class NodeRegistration {
     private final String zone;
     private final Consumer<StartupException> fatal;
     private final long startNanos = System.nanoTime();
+    private long warnNanos = startNanos + LEADER_WAIT_NANOS;
 
     /**
      * @param zone the zone of this node; empty if it has none
@@ -50,6 +56,18 @@ public final class NodeRegistration {
         GroupReplica catalog = raft.replicas().get(0);
         registerNode(catalog);
         registerZone(catalog);
+        warnIfBootstrapWaits(catalog);
+    }
+
+    private void warnIfBootstrapWaits(GroupReplica catalog) {
+        Set<String> awaited =
+                BootstrapRules.unregistered(catalog.peers(), catalog.state().knownNodes());
+        if (!catalog.state().slots().isEmpty() || !catalog.keepsUp() || awaited.isEmpty()) {
+            warnNanos = System.nanoTime() + LEADER_WAIT_NANOS;
+        } else if (System.nanoTime() - warnNanos > 0) {
+            warnNanos = System.nanoTime() + WARN_AFTER_NANOS;
+            LOG.warn("this cluster issues no numbers yet: {}", BootstrapRules.waitingFor(awaited));
+        }
     }
 
     private void registerNode(GroupReplica catalog) {
@@ -63,7 +81,7 @@ public final class NodeRegistration {
         if (!leader.equals(record.id())) {
             registerWithRemoteLeader();
         } else if (catalog.leading()) {
-            Answer answer = IdempotentCommands.propose(catalog, new RecordNodeCommand(record));
+            Answer answer = propose(catalog, new RecordNodeCommand(record));
             stopIfRejected(
                     answer instanceof Answer.Rejected rejected
                             ? ReplicatedTexts.reword(rejected.message())
@@ -77,9 +95,20 @@ public final class NodeRegistration {
         boolean changed =
                 catalog.state().knownNodes().stream()
                         .anyMatch(n -> n.record().equals(record) && !n.zone().equals(zone));
-        if (changed && catalog.allSupport(command).getNow(false)) {
-            var unused = IdempotentCommands.propose(catalog, command);
+        if (changed && catalog.allSupport(command)) {
+            var unused = propose(catalog, command);
         }
+    }
+
+    /**
+     * Waits only briefly, and returns null after that: the next tick proposes the command again.
+     */
+    private static @Nullable Answer propose(GroupReplica catalog, Command command) {
+        return catalog.submit(command)
+                .copy()
+                .orTimeout(Timing.TICK, TimeUnit.NANOSECONDS)
+                .exceptionally(unanswered -> null)
+                .join();
     }
 
     private void registerWithRemoteLeader() {

@@ -5,8 +5,6 @@ import io.nextval.server.command.Command;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.state.Answer;
-import io.nextval.server.state.Answers;
-import io.nextval.server.state.GroupState;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,8 +15,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Puts a {@link CheckSequencesCommand} into the log of each group that wants one, as soon as all
- * nodes can read it. Called by the maintenance thread; never blocks.
+ * Puts a {@link CheckSequencesCommand} into the log of a group whose replica has found new damage
+ * in a snapshot. A group's first check comes with the cluster version. Called by the maintenance
+ * thread; never blocks.
  */
 public final class SequenceChecks {
 
@@ -36,7 +35,7 @@ public final class SequenceChecks {
     /** Submits the checks that are due, and logs when a group has more damaged sequences. */
     public void tick() {
         for (GroupReplica replica : raft.replicas()) {
-            if (isDue(replica) && supported(replica).getNow(false)) {
+            if (isDue(replica)) {
                 underWay.put(replica.group(), replica.submit(CHECK));
             }
             if (!replica.keepsUp()) {
@@ -52,41 +51,11 @@ public final class SequenceChecks {
         }
     }
 
-    /**
-     * Checks a new group at once if all nodes support it. Completes when that is done or refused.
-     */
-    public CompletableFuture<?> checkNew(GroupReplica replica) {
-        return isDue(replica)
-                ? supported(replica)
-                        .thenCompose(
-                                yes ->
-                                        yes
-                                                ? replica.submit(CHECK)
-                                                : CompletableFuture.completedFuture(Answers.DONE))
-                : CompletableFuture.completedFuture(Answers.DONE);
-    }
-
-    /** The first check is the leader's job. Later, any replica asks that has found new damage. */
     private boolean isDue(GroupReplica replica) {
 
         CompletableFuture<Answer> last = underWay.get(replica.group());
-        return replica.group() != GroupState.CATALOG_GROUP
-                && replica.state().wantsCheck()
-                && (replica.leading() || replica.state().enforcesInvariants())
+        return replica.state().wantsCheck()
+                && replica.state().enforcesInvariants()
                 && (last == null || last.isDone());
-    }
-
-    /** Every node stores the catalog, whereas a new group gets its learners later. */
-    private CompletableFuture<Boolean> supported(GroupReplica replica) {
-        return replica.state().knows(CHECK.feature())
-                ? CompletableFuture.completedFuture(true)
-                : raft.replicas()
-                        .get(GroupState.CATALOG_GROUP)
-                        .allSupport(CHECK)
-                        .thenCompose(
-                                yes ->
-                                        yes
-                                                ? replica.allSupport(CHECK)
-                                                : CompletableFuture.completedFuture(false));
     }
 }

@@ -87,7 +87,7 @@ public final class GroupLayout {
      * @param staying all nodes of the cluster but those that leave
      * @param ready whether a node was heard of lately and has nearly all of the log
      */
-    static @Nullable GroupPeers next(
+    public static @Nullable GroupPeers next(
             GroupPeers now,
             String self,
             List<String> wanted,

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * follows the log again. That holds for every leader, of older versions too, whatever it knows
  * about the failure.
  */
-final class VoterReplacement {
+public final class VoterReplacement {
     private final List<String> wanted;
     private final Map<String, String> zones = new HashMap<>();
     private final Predicate<String> dead;
@@ -35,7 +35,7 @@ final class VoterReplacement {
      * @param dead whether a peer has been away for longer than a restart takes
      * @param ready whether a peer answers and has nearly all of the log
      */
-    VoterReplacement(
+    public VoterReplacement(
             List<String> wanted,
             List<KnownNode> nodes,
             Predicate<String> dead,
@@ -49,7 +49,7 @@ final class VoterReplacement {
     }
 
     /** The next change of a settled group; null if none is needed or possible. */
-    @Nullable GroupPeers next(GroupPeers now) {
+    public @Nullable GroupPeers next(GroupPeers now) {
         boolean odd = now.voters().size() % 2 == 1;
         String filler = waitsInVain(now) ? best(now) : null;
         if (filler != null && (!odd || best(now.promoted(filler)) != null)) {

@@ -2,14 +2,16 @@ package io.nextval.server.cluster.memory;
 
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.MemoryReport;
+import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.memory.BudgetShares.Share;
-import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.command.Feature;
 import io.nextval.server.command.SetBudgetCommand;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.memory.GroupMemory;
 import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.memory.MemoryUsage;
+import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.threads.DaemonThreads;
 import io.nextval.server.threads.Periodic;
 
@@ -18,19 +20,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps the memory budget of the groups that this node leads up to date, on a thread of its own.
  *
- * <p>The catalog's leader finds the smallest heap ({@link HeapSurvey}) and writes it to the catalog
- * once every node can read budgets. Every node stores every group, so each leader reads that heap
- * and all groups' use from its own replicas, and writes its group's limit ({@link BudgetShares}) to
- * the group's log. Only the log decides what is refused, so replicas never disagree.
+ * <p>The catalog's leader finds the smallest heap ({@link SmallestHeap}) and writes it to the
+ * catalog once every node can read budgets. Every node stores every group, so each leader reads
+ * that heap and all groups' use from its own replicas, and writes its group's limit ({@link
+ * BudgetShares}) to the group's log. Only the log decides what is refused, so replicas never
+ * disagree.
  */
 public final class BudgetController implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BudgetController.class);
@@ -40,12 +46,15 @@ public final class BudgetController implements AutoCloseable {
     /** A sweep that frees so many keys, or a sixteenth of all, is followed by another at once. */
     private static final int KEYS_WORTH_SWEEPING = 4_096;
 
+    private static final long GRACE_NANOS =
+            TimeUnit.SECONDS.toNanos(Long.getLong("nextval.memory.graceSeconds", 120));
+
     private final ClusterView view;
     private final HeapPlan localPlan;
     private final MemoryMonitor monitor;
     private final Map<Integer, Proposals> groups = new HashMap<>();
     private final ScheduledExecutorService thread;
-    private @Nullable HeapSurvey survey;
+    private @Nullable SmallestHeap survey;
     private long ticks;
     private boolean failed;
 
@@ -55,15 +64,12 @@ public final class BudgetController implements AutoCloseable {
         int keysBefore;
     }
 
-    /** Starts the thread, and reports this node's heap to peers that ask. */
+    /** Starts the thread. */
     public BudgetController(ClusterView view) {
         this.view = view;
         this.localPlan = HeapPlan.ofNode(view.config().embedded());
         this.monitor = new MemoryMonitor(view.replicas());
 
-        view.others()
-                .answerWith(
-                        PeerStatusExchange.WHICH_HEAP, () -> Long.toString(localPlan.heapBytes()));
         thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("memory-budget"));
         Periodic.withDelay(thread, "memory budget", 0, TICK_MILLIS, this::tick);
     }
@@ -113,13 +119,26 @@ public final class BudgetController implements AutoCloseable {
     /** 0 while no budget may be written. */
     private long smallestHeap() {
         long found = 0;
-        if (!view.replicas().get(0).leading()) {
+        ClusterHealth health = view.health();
+        if (health == null || !view.replicas().get(0).leading()) {
             survey = null;
-        } else {
+        } else if (health.olderThan(Feature.BUDGETS.version()).isEmpty()) {
             if (survey == null) {
-                survey = new HeapSurvey(view, localPlan.heapBytes());
+                survey = new SmallestHeap(localPlan.heapBytes(), GRACE_NANOS);
             }
-            found = survey.poll();
+            Map<String, Long> heaps = new HashMap<>();
+            health.nodes()
+                    .forEach(
+                            (id, node) -> {
+                                if (node.responsive() && node.heartbeat().heapBytes() > 0) {
+                                    heaps.put(id, node.heartbeat().heapBytes());
+                                }
+                            });
+            Set<String> staying = new HashSet<>(health.nodes().keySet());
+            view.knownNodes().stream()
+                    .filter(KnownNode::leaving)
+                    .forEach(node -> staying.remove(node.record().id()));
+            found = survey.update(staying, heaps, loggedHeap(), System.nanoTime());
         }
         return Math.min(found != 0 ? found : loggedHeap(), localPlan.heapBytes());
     }

@@ -4,21 +4,20 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.raft.PeerClient;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.security.tls.ServerTls;
-import io.nextval.server.threads.Background;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Sends status requests to all other nodes, and answers theirs with the registered suppliers.
- * Connections are opened on demand and closed when idle. Thread-safe and non-blocking.
+ * Sends status requests to all other nodes, and answers theirs with the registered suppliers. It
+ * keeps one connection to each node. Thread-safe and non-blocking.
  */
 public final class PeerStatusExchange implements AutoCloseable {
     /** Requests a node's current status. */
@@ -27,13 +26,16 @@ public final class PeerStatusExchange implements AutoCloseable {
     /** Requests a node's recent events. */
     public static final String WHAT_HAPPENED = "what happened";
 
-    /** Asks which groups a node can lead without delaying clients. */
+    /** Requests the status on which the control plane acts. */
+    public static final String HEARTBEAT = "heartbeat";
+
+    /** Before release 0.3.0: asks which groups a node can lead without delaying clients. */
     public static final String WHICH_LEADS = "which leads do you take";
 
-    /** Asks whether a node's default is five voters per group. */
+    /** Before release 0.3.0: asks whether a node's default is five voters per group. */
     public static final String DEFAULT_VOTERS = "do you keep five voters";
 
-    /** Requests the heap size, in bytes, on which a node bases its limits. */
+    /** Before release 0.3.0: requests the heap size, in bytes, on which a node bases its limits. */
     public static final String WHICH_HEAP = "which heap do you have";
 
     /** Requests the evidence with which replicas are compared. */
@@ -41,20 +43,20 @@ public final class PeerStatusExchange implements AutoCloseable {
 
     private static final Set<String> QUESTIONS =
             Set.of(
+                    HEARTBEAT,
                     HOW_ARE_YOU,
                     WHAT_HAPPENED,
                     WHICH_HEAP,
                     WHICH_LEADS,
                     DEFAULT_VOTERS,
                     REPLICA_EVIDENCE);
-    private static final long IDLE_SECONDS = 30;
 
     private final Supplier<Map<String, HostPort>> nodes;
     private final ServerTls tls;
     private final Map<String, Supplier<String>> suppliers = new ConcurrentHashMap<>();
     private @Nullable PeerClient client;
     private Map<String, HostPort> known = Map.of();
-    private long questions;
+
     private boolean closed;
 
     /**
@@ -88,31 +90,40 @@ public final class PeerStatusExchange implements AutoCloseable {
     public synchronized Map<String, CompletableFuture<String>> ask(
             String question, long millisMax) {
         Map<String, CompletableFuture<String>> answers = new TreeMap<>();
-        Map<String, HostPort> now = nodes.get();
-        if (closed || now.isEmpty()) {
-            return answers;
+        PeerClient asked = connect();
+        if (asked != null) {
+            known.keySet()
+                    .forEach(
+                            peer ->
+                                    answers.put(
+                                            PeerIds.node(peer),
+                                            asked.questioned(peer, question, millisMax)));
         }
-        if (client == null || !now.equals(known)) {
-            closeClient();
-            client = PeerClient.asking(now, tls);
-            known = now;
-        }
-        PeerClient asked = client;
-        now.keySet()
-                .forEach(
-                        peer ->
-                                answers.put(
-                                        PeerIds.node(peer),
-                                        asked.questioned(peer, question, millisMax)));
-        long last = ++questions;
-        Background.after(IDLE_SECONDS, TimeUnit.SECONDS).execute(() -> closeIfIdle(last));
         return answers;
     }
 
-    private synchronized void closeIfIdle(long last) {
-        if (questions == last) {
-            closeClient();
+    /** Sends a request to one node, as {@link #ask(String, long)} does. */
+    public synchronized CompletableFuture<String> ask(
+            String node, String question, long millisMax) {
+        PeerClient asked = connect();
+        for (String peer : known.keySet()) {
+            if (asked != null && PeerIds.node(peer).equals(node)) {
+                return asked.questioned(peer, question, millisMax);
+            }
         }
+        return CompletableFuture.failedFuture(
+                new IOException("no address of node " + node + " is known"));
+    }
+
+    /** The client for the current addresses; null if there is no other node, or this is closed. */
+    private @Nullable PeerClient connect() {
+        Map<String, HostPort> now = closed ? Map.of() : nodes.get();
+        if (!now.equals(known)) {
+            closeClient();
+            client = now.isEmpty() ? null : PeerClient.asking(now, tls);
+            known = now;
+        }
+        return client;
     }
 
     private void closeClient() {

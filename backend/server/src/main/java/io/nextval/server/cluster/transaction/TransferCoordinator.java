@@ -4,7 +4,7 @@ import io.nextval.server.command.ChunkCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.Task;
-import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.consensus.raft.GroupLog;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.TransferProtocol;
@@ -19,16 +19,12 @@ import org.slf4j.LoggerFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
- * Runs the {@link TransferProtocol} on this node's replicas, for the thread of {@link
- * TwoPhaseCommitCoordinator}. It gives up a move that is stuck, because the frozen slots can be
- * served by their source. A rename has a client that waits for it, and is tried until it is
- * decided.
+ * Runs the {@link TransferProtocol} on this node's replicas, for {@link TwoPhaseCommit}. It gives
+ * up a move that is stuck, because the frozen slots can be served by their source. A rename has a
+ * client that waits for it, and is tried until it is decided.
  */
 final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavailableException> {
     private static final Logger LOG = LoggerFactory.getLogger(TransferCoordinator.class);
@@ -45,7 +41,8 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
      */
     private static final long ORPHANED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final List<GroupReplica> replicas;
+    private final List<? extends GroupLog> replicas;
+    private final Waiter waiter;
     private long task;
     private long sinceNanos;
 
@@ -54,7 +51,8 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
 
     private long observedNanos;
 
-    TransferCoordinator(List<GroupReplica> replicas) {
+    TransferCoordinator(List<? extends GroupLog> replicas, Waiter waiter) {
+        this.waiter = waiter;
         this.replicas = replicas;
     }
 
@@ -62,7 +60,7 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
     void observe(@Nullable TaskInfo info) {
         if (info != null && info.id() != observedTask) {
             observedTask = info.id();
-            observedNanos = System.nanoTime();
+            observedNanos = waiter.nanos();
         }
     }
 
@@ -70,19 +68,17 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
     @Nullable DecideTaskCommand prepare(TaskInfo info, List<SlotRun> slots) {
         if (task != info.id()) {
             task = info.id();
-            sinceNanos = System.nanoTime();
+            sinceNanos = waiter.nanos();
         }
         var protocol = new TransferProtocol<>(this, info, slots);
         if (info.task() instanceof Task.MoveSlots
                 && info.id() == observedTask
-                && System.nanoTime() - observedNanos > ORPHANED_NANOS) {
+                && waiter.nanos() - observedNanos > ORPHANED_NANOS) {
             // The callers have waited for the election already, and would now wait for a new copy.
             return protocol.abort("the catalog lost its leader during the move");
         }
         try {
-            DecideTaskCommand decision =
-                    protocol.prepare(
-                            ThreadLocalRandom.current().nextLong(), ChunkCommand.BYTES_MAX);
+            DecideTaskCommand decision = protocol.prepare(waiter.random(), ChunkCommand.BYTES_MAX);
             return decision == null && waited(WAITING_NANOS)
                     ? protocol.abort("the target group has not found room for the copy")
                     : decision;
@@ -93,13 +89,13 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
                         ? protocol.abort(String.valueOf(e.getMessage()))
                         : null;
             }
-            sinceNanos = System.nanoTime();
+            sinceNanos = waiter.nanos();
             return null;
         }
     }
 
     private boolean waited(long nanos) {
-        return System.nanoTime() - sinceNanos > nanos;
+        return waiter.nanos() - sinceNanos > nanos;
     }
 
     /** False if this must be called again. */
@@ -135,22 +131,15 @@ final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavaila
         }
     }
 
-    private GroupReplica replica(int group) throws GroupUnavailableException {
+    private GroupLog replica(int group) throws GroupUnavailableException {
         if (group < 0 || group >= replicas.size()) {
             throw new GroupUnavailableException(group, "does not exist on this node yet");
         }
         return replicas.get(group);
     }
 
-    private static <T> T await(int group, CompletableFuture<T> answer)
-            throws GroupUnavailableException {
-        try {
-            return answer.get(STEP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("group {} did not answer a step of a transfer", group, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        throw new GroupUnavailableException(group, "did not answer");
+    private <T> T await(int group, CompletableFuture<T> answer) throws GroupUnavailableException {
+        return waiter.waitFor(answer, STEP_TIMEOUT_MILLIS)
+                .orElseThrow(() -> new GroupUnavailableException(group, "did not answer"));
     }
 }

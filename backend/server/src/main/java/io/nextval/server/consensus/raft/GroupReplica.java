@@ -12,9 +12,6 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.NotableSequences;
 
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -26,15 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -43,7 +37,7 @@ import java.util.function.Supplier;
  * leader, forwards the node's own commands otherwise, and serves reads of the group's state.
  * Thread-safe; methods do not block unless they say so.
  */
-public final class GroupReplica implements AutoCloseable {
+public final class GroupReplica implements GroupLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupReplica.class);
 
     /** The largest lag that counts as keeping up: about a millisecond of applying. */
@@ -52,9 +46,7 @@ public final class GroupReplica implements AutoCloseable {
     private final int group;
     private final RaftGroupId groupId;
     private volatile RaftServer.@Nullable Division division;
-    private final ClientId proposerId = ClientId.randomId();
-    private final AtomicLong callIds = new AtomicLong();
-    private final Map<Long, PendingBatch> pending = new ConcurrentHashMap<>();
+    private final EntrySubmitter entries;
     private final Proposer proposer;
     private final LargeProposals large = new LargeProposals();
     private final LeaderWaitQueue leaderWaitQueue = new LeaderWaitQueue(this::leaderless);
@@ -62,32 +54,35 @@ public final class GroupReplica implements AutoCloseable {
     private final LeaderLink link;
     private final NotableSequenceScanner notableScanner = new NotableSequenceScanner(this);
     private final Supplier<Collection<RaftPeer>> nodes;
+    private final PeerVersions versions;
     private final GroupMeters meters;
     private final LogTimes times;
     private volatile @Nullable GroupStateMachine machine;
-    private volatile long leadingSinceNanos;
+
     private volatile boolean transferringLeadership;
 
     /**
      * @param nodes all nodes with their current addresses
-     * @param peerCapabilities the features that they support, shared by all groups
+     * @param versions the versions of the other nodes
      */
     GroupReplica(
             int group,
             RaftGroupId groupId,
             Supplier<Collection<RaftPeer>> nodes,
-            PeerCapabilities peerCapabilities,
+            PeerVersions versions,
             ServerTls tls) {
         this.nodes = nodes;
+        this.versions = versions;
         this.group = group;
         this.groupId = groupId;
         this.meters = new GroupMeters(group);
         this.times = new LogTimes(meters.syncs(), this::committed);
-        this.proposer = new Proposer(this::onLoop, this::append);
+        this.entries = new EntrySubmitter(group, meters, times);
+        this.proposer =
+                new Proposer(
+                        this::onLoop, (entry, batch) -> entries.append(division, entry, batch));
         this.reads = new LinearizableReads(group, this::submit);
-        this.link =
-                new LeaderLink(
-                        group, peerCapabilities, peers -> PeerClient.ordering(groupId, peers, tls));
+        this.link = new LeaderLink(group, peers -> PeerClient.ordering(groupId, peers, tls));
     }
 
     /** Number of the group: 0 is the catalog, 1 and up are sequencer groups. */
@@ -101,13 +96,9 @@ public final class GroupReplica implements AutoCloseable {
     }
 
     /** True while this node believes that it is the leader and has applied all earlier terms. */
+    @Override
     public boolean leading() {
         return proposer.leading();
-    }
-
-    /** {@link System#nanoTime()} at which {@link #leading} last became true. */
-    public long leadingSinceNanos() {
-        return leadingSinceNanos;
     }
 
     /**
@@ -214,6 +205,7 @@ public final class GroupReplica implements AutoCloseable {
      * on a thread that must not block. It fails with {@link GroupUnavailableException} if the
      * outcome is unknown; the command may then still be applied.
      */
+    @Override
     public CompletableFuture<Answer> submit(Command command) {
         if (proposer.leading()) {
             InternalProposal proposal = new InternalProposal(group, command);
@@ -233,73 +225,31 @@ public final class GroupReplica implements AutoCloseable {
         return nodes.get().stream().filter(p -> voting.contains(p.getId().toString())).toList();
     }
 
-    private Collection<RaftPeer> votersAndLearners() {
-        GroupPeers all = peers();
-        return nodes.get().stream().filter(p -> all.has(p.getId().toString())).toList();
-    }
-
     /**
-     * Whether every voter supports the command, see {@link Feature}. For a command that removes a
-     * node, that node is not asked, because it may be dead.
+     * The nodes that may be unable to read the command, with their versions; empty if it may be
+     * proposed. A node does not hold back its own removal, because it may be dead.
      */
-    public CompletableFuture<Boolean> allSupport(Command command) {
-        RaftServer.Division d = division;
+    public Map<String, Integer> heldBackBy(Command command) {
         Feature feature = command.feature();
-        if (d == null || state().knows(feature)) {
-            return CompletableFuture.completedFuture(d != null);
-        } else if (feature == Feature.STAMPS) {
-            return allSupportStamps(d);
-        } else if (feature == Feature.KEYS) {
-            // Ask for stamps first, so that the first accounts of a new cluster have timestamps.
-            return allSupportStamps(d)
-                    .thenCompose(
-                            yes ->
-                                    yes
-                                            ? CompletableFuture.completedFuture(true)
-                                            : link.allSupport(feature, voters(), d.getId()));
+        if (state().knows(feature)) {
+            return Map.of();
+        } else if (versions.lacking(Feature.STAMPS).isEmpty()) {
+            proposer.stamp(); // The command may need the wall-clock time.
         }
-        Command asked = command.withoutUser();
-        String leaving = asked instanceof RemoveNodeCommand remove ? remove.node() : "";
-        // Learners apply the log too, and one of an older version would reject this value.
-        List<RaftPeer> staying =
-                (feature == Feature.REPLICAS || feature == Feature.INVARIANTS
-                                ? votersAndLearners()
-                                : voters())
-                        .stream()
-                                .filter(p -> !PeerIds.node(p.getId().toString()).equals(leaving))
-                                .toList();
-        return link.allSupport(feature, staying, d.getId());
+        Map<String, Integer> older = versions.lacking(feature);
+        if (command.withoutUser() instanceof RemoveNodeCommand remove) {
+            older.remove(remove.node());
+        }
+        return older;
     }
 
-    private CompletableFuture<Boolean> allSupportStamps(RaftServer.Division d) {
-        return link.allSupport(Feature.STAMPS, votersAndLearners(), d.getId())
-                .thenApply(
-                        yes -> {
-                            if (yes) {
-                                proposer.stamp();
-                            }
-                            return yes;
-                        });
-    }
-
-    /**
-     * Asks the voters which features they support, so that the answer is known even if one is down
-     * when a feature is first used. Skips answers that are already known.
-     */
-    public void discoverFeatures() {
-        RaftServer.Division d = division;
-        CompletableFuture<Boolean> known = CompletableFuture.completedFuture(d != null);
-        for (Feature feature : Feature.NEGOTIATED) {
-            known =
-                    known.thenCompose(
-                            yes ->
-                                    yes && d != null
-                                            ? link.allSupport(feature, voters(), d.getId())
-                                            : CompletableFuture.completedFuture(false));
-        }
+    /** Whether every node can read the command, see {@link #heldBackBy}. */
+    public boolean allSupport(Command command) {
+        return heldBackBy(command).isEmpty();
     }
 
     /** The replicated state as this node has applied it so far; empty before the group is open. */
+    @Override
     public GroupState state() {
         GroupStateMachine opened = machine;
         return opened == null ? GroupState.empty(group) : opened.state();
@@ -313,6 +263,7 @@ public final class GroupReplica implements AutoCloseable {
      * @param reader runs on the thread that applies the log; must be fast, and must not return the
      *     state itself
      */
+    @Override
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
         RaftServer.Division d = division;
         if (d != null && !leading() && PeerRpcType.disk(d.getRaftServer()).stalled()) {
@@ -376,18 +327,16 @@ public final class GroupReplica implements AutoCloseable {
         return d == null || !d.getInfo().isLeader() ? null : ObservedLeader.heardBy(d);
     }
 
+    /** The ids of the nodes that follow this leader closely; empty unless this node leads. */
+    public Set<String> following() {
+        RaftServer.Division d = division;
+        return d == null ? Set.of() : FollowerProgress.following(d);
+    }
+
     /** How far a node's commit index lags behind this node's; -1 if it is unknown. */
     public long behind(String node) {
         RaftServer.Division d = division;
-        if (d == null) {
-            return -1;
-        }
-        long committed = d.getRaftLog().getLastCommittedIndex();
-        return d.getCommitInfos().stream()
-                .filter(c -> PeerIds.node(c.getServer().getId().toStringUtf8()).equals(node))
-                .mapToLong(c -> Math.max(0, committed - c.getCommitIndex()))
-                .min()
-                .orElse(-1);
+        return d == null ? -1 : FollowerProgress.behind(d, node);
     }
 
     /** Index of the last entry that this node knows to be committed; -1 before the group exists. */
@@ -477,11 +426,11 @@ public final class GroupReplica implements AutoCloseable {
 
     void lead(long stateTimeMillis) {
         LOG.info("group {}: leading", group);
-        leadingSinceNanos = System.nanoTime();
+
         stampIfReadable(state());
         proposer.lead(stateTimeMillis);
         if (group != GroupState.CATALOG_GROUP && nodes.get().size() == 1 && state().wantsCheck()) {
-            // A single node need not ask anybody, so no draw gets ahead of the check.
+            // A single node waits for no peer, so no draw gets ahead of the check.
             var unused = submit(new CheckSequencesCommand());
         }
         leaderWaitQueue.releaseAll();
@@ -507,9 +456,7 @@ public final class GroupReplica implements AutoCloseable {
 
     /** The batch that {@code request} carries; null unless this node's proposer sent it. */
     @Nullable PendingBatch pendingBatch(RaftClientRequest request) {
-        return request.getClientId().equals(proposerId)
-                ? pending.remove(request.getCallId())
-                : null;
+        return entries.pendingBatch(request);
     }
 
     /** Runs a task of the proposer on the event loop that also sends entries to the followers. */
@@ -519,56 +466,6 @@ public final class GroupReplica implements AutoCloseable {
             turn.run();
         } else {
             PeerRpcType.loop(d.getRaftServer()).execute(turn);
-        }
-    }
-
-    /** Submits an entry to Ratis. Called by the proposer. */
-    private void append(byte[] entry, PendingBatch batch) {
-        long callId = callIds.incrementAndGet();
-        RaftServer.Division d = division;
-        if (d == null) {
-            batch.refused();
-            return;
-        }
-        pending.put(callId, batch);
-        meters.batches().add(batch.size());
-        try {
-            RaftClientRequest request =
-                    RaftClientRequest.newBuilder()
-                            .setClientId(proposerId)
-                            .setServerId(d.getId())
-                            .setGroupId(groupId)
-                            .setCallId(callId)
-                            .setMessage(PeerRequests.message(entry))
-                            .setType(RaftClientRequest.writeRequestType())
-                            .build();
-            CompletableFuture<RaftClientReply> reply =
-                    ((RaftClientAsynchronousProtocol) d).submitClientRequestAsync(request);
-            var unused =
-                    reply.whenComplete(
-                            (r, e) -> {
-                                if (e != null || !r.isSuccess()) {
-                                    failed(callId, batch);
-                                }
-                            });
-        } catch (IOException | RuntimeException e) {
-            LOG.debug("group {}: cannot append an entry to the log", group, e);
-            failed(callId, batch);
-        }
-    }
-
-    /**
-     * Reports a failed append. A leader that steps down fails all entries in flight, although those
-     * in its log may still be committed. Only a batch that {@link #pendingBatch} never returned is
-     * certainly not in the log.
-     */
-    private void failed(long callId, PendingBatch batch) {
-        if (pending.remove(callId) == null) {
-            long now = System.nanoTime();
-            batch.times().left(times.onDisk(batch.index(), now), now);
-            batch.lost();
-        } else {
-            batch.refused();
         }
     }
 

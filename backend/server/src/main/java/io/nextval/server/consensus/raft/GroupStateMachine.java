@@ -275,8 +275,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
 
     /** The log entry for the request of another node; null to refuse it. */
     private @Nullable ByteString forwarded(ByteString content) {
-        return PeerRequests.acceptable(
-                        content, command -> replica.allSupport(command).getNow(false))
+        return PeerRequests.acceptable(content, replica::allSupport)
                 ? PeerRequests.entry(
                         content,
                         replica.leading()

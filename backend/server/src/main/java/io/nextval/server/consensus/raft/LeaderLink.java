@@ -1,7 +1,6 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.command.Feature;
 import io.nextval.server.state.Answer;
 import io.nextval.server.threads.DaemonThreads;
 
@@ -10,56 +9,43 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Forwards the commands that {@link PeerRequests} lists to a group's leader, and asks the members
- * which features they support. The client is opened at the first use and kept until the members
- * change. Thread-safe; opening the client and asking block, on threads of this class.
+ * Forwards the commands that {@link PeerRequests} lists to a group's leader. The client is opened
+ * at its first use, and kept until the voters change. Thread-safe; opening the client blocks a
+ * thread of this class.
  */
 final class LeaderLink implements AutoCloseable {
     private static final int SENDERS = 2;
     private static final int WAITING_MAX = 64;
 
-    /** A client and the addresses by which it knows the members. */
+    /** A client and the addresses by which it knows the voters. */
     private record Opened(PeerClient client, Map<RaftPeerId, String> addresses) {}
-
-    private interface Call<T> {
-        T by(PeerClient client) throws IOException;
-    }
 
     private final int group;
     private final Function<Collection<RaftPeer>, PeerClient> opener;
     private final ThreadPoolExecutor senders;
-    private final PeerCapabilities peerCapabilities;
+
     private final Semaphore forwarding = new Semaphore(WAITING_MAX);
 
-    /** Held for reading during a blocking call, and for writing to replace the client. */
-    private final ReadWriteLock use = new ReentrantReadWriteLock();
-
-    private volatile @Nullable Opened opened;
+    private @Nullable Opened opened;
     private boolean closed;
 
-    LeaderLink(
-            int group,
-            PeerCapabilities peerCapabilities,
-            Function<Collection<RaftPeer>, PeerClient> opener) {
+    LeaderLink(int group, Function<Collection<RaftPeer>, PeerClient> opener) {
+
         this.group = group;
-        this.peerCapabilities = peerCapabilities;
+
         this.opener = opener;
         this.senders =
                 new ThreadPoolExecutor(
@@ -73,9 +59,9 @@ final class LeaderLink implements AutoCloseable {
     }
 
     /**
-     * Has the command applied; fails if no leader was found, in which case it still may be. A
-     * caller that stops waiting should complete or cancel the future: the command is then not sent
-     * again.
+     * Sends the command. The future fails if no leader answers; the command may still be applied
+     * then. A caller that stops waiting should complete or cancel the future: the command is then
+     * not sent again.
      *
      * @param leader the id of the peer that this node believes to lead; empty for none
      */
@@ -97,47 +83,6 @@ final class LeaderLink implements AutoCloseable {
         return new GroupUnavailableException(group, "has too many requests waiting");
     }
 
-    /**
-     * Whether all members read these commands. Asks those that are not known to; without an answer
-     * it is a no.
-     *
-     * @param self the member that asks, and reads them
-     */
-    CompletableFuture<Boolean> allSupport(
-            Feature feature, Collection<RaftPeer> peers, RaftPeerId self) {
-        Set<RaftPeerId> others =
-                peers.stream()
-                        .map(RaftPeer::getId)
-                        .filter(id -> !id.equals(self))
-                        .collect(Collectors.toUnmodifiableSet());
-        return others.isEmpty()
-                ? CompletableFuture.completedFuture(true)
-                : peerCapabilities.all(feature, others, () -> ask(feature, peers, others));
-    }
-
-    private CompletableFuture<Boolean> ask(
-            Feature feature, Collection<RaftPeer> peers, Collection<RaftPeerId> members) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return call(peers, client -> allSupport(feature, members, client));
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                },
-                senders);
-    }
-
-    private static boolean allSupport(
-            Feature feature, Collection<RaftPeerId> members, PeerClient client) throws IOException {
-        for (RaftPeerId member : members) {
-            if (!client.reads(feature, member)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     private void deliver(
             Command command,
             Collection<RaftPeer> peers,
@@ -150,7 +95,7 @@ final class LeaderLink implements AutoCloseable {
         RaftPeerId first =
                 voters.stream().filter(id -> id.toString().equals(leader)).findFirst().orElse(null);
         try {
-            var request = call(peers, client -> client.submission(command));
+            var request = client(peers).submission(command);
             new ForwardedCommand(group, command, voters, request, answer).start(first);
         } catch (IOException | RuntimeException e) {
             answer.completeExceptionally(
@@ -159,45 +104,26 @@ final class LeaderLink implements AutoCloseable {
         }
     }
 
-    private <T> T call(Collection<RaftPeer> peers, Call<T> call) throws IOException {
-        Map<RaftPeerId, String> addresses =
-                peers.stream().collect(Collectors.toMap(RaftPeer::getId, RaftPeer::getAddress));
-        while (true) {
-            use.readLock().lock();
-            try {
-                Opened now = opened;
-                if (now != null && now.addresses().equals(addresses)) {
-                    return call.by(now.client());
-                }
-            } finally {
-                use.readLock().unlock();
-            }
-            use.writeLock().lock();
-            try {
-                open(peers, addresses);
-            } finally {
-                use.writeLock().unlock();
-            }
-        }
-    }
-
-    /** Opens a client for these members in the place of the one there was. */
-    private synchronized void open(Collection<RaftPeer> peers, Map<RaftPeerId, String> addresses)
-            throws IOException {
+    /** The client for these voters; it replaces one for other voters or addresses. */
+    private synchronized PeerClient client(Collection<RaftPeer> peers) throws IOException {
         if (closed) {
             throw new IOException("this node is closing");
         }
+        Map<RaftPeerId, String> addresses =
+                peers.stream().collect(Collectors.toMap(RaftPeer::getId, RaftPeer::getAddress));
         Opened before = opened;
         if (before != null && before.addresses().equals(addresses)) {
-            return;
+            return before.client();
         }
-        opened = new Opened(opener.apply(peers), addresses);
+        PeerClient client = opener.apply(peers);
+        opened = new Opened(client, addresses);
         if (before != null) {
             before.client().close();
         }
+        return client;
     }
 
-    /** Does not wait for those that use the client: their calls fail. */
+    /** Does not wait for requests in flight; they fail. */
     @Override
     public void close() {
         senders.shutdownNow();

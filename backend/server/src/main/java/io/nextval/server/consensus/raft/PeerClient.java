@@ -1,7 +1,6 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.command.Command;
-import io.nextval.server.command.Feature;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.consensus.replication.PeerRpcType;
 import io.nextval.server.consensus.transport.PeerClientRpc;
@@ -37,8 +36,6 @@ import java.util.function.Function;
  * long as the node runs. All calls block for a few seconds at most.
  */
 public final class PeerClient implements AutoCloseable {
-    /** Even a peer that has committed nothing yet shall answer. */
-    private static final long ANY_INDEX = -1;
 
     private static final TimeDuration REQUEST_TIMEOUT =
             TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS);
@@ -175,17 +172,6 @@ public final class PeerClient implements AutoCloseable {
                                         .setMessage(message)
                                         .setType(RaftClientRequest.writeRequestType())
                                         .build());
-    }
-
-    /**
-     * Whether a member reads these commands; older versions do not.
-     *
-     * @throws IOException if the member does not answer
-     */
-    boolean reads(Feature feature, RaftPeerId member) throws IOException {
-        RaftClientReply reply =
-                client.io().sendStaleRead(PeerRequests.reads(feature), ANY_INDEX, member);
-        return reply.isSuccess() && PeerRequests.isYes(reply.getMessage());
     }
 
     @Override

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -45,6 +46,17 @@ public final class PeerRequests {
     private static final String OK = "ok";
 
     private static final String YES = "yes";
+
+    /** What leaders of release 0.2.0 and earlier ask before they use a {@link Feature}. */
+    private static final Set<String> FEATURE_QUESTIONS =
+            Set.of(
+                    "reads databases?",
+                    "reads members?",
+                    "reads keys?",
+                    "reads creations?",
+                    "reads replicas?",
+                    "reads budgets?",
+                    "reads stamps?");
 
     private PeerRequests() {}
 
@@ -97,15 +109,6 @@ public final class PeerRequests {
     /** Asks a peer which disk it knows the node {@code id} by; send it as a stale read. */
     public static Message whoIs(String id) {
         return Message.valueOf(id);
-    }
-
-    /** Asks a peer whether it reads these commands; send it as a stale read. */
-    static Message reads(Feature feature) {
-        return Message.valueOf(feature.question());
-    }
-
-    static boolean isYes(Message answer) {
-        return answer.getContent().toStringUtf8().equals(YES);
     }
 
     /** The answer of a peer that has entries it does not know to be committed. */
@@ -188,13 +191,9 @@ public final class PeerRequests {
 
     /** The answer that does not depend on what the peer has applied; null if there is none. */
     static @Nullable Message answer(Message request) {
-        String text = request.getContent().toStringUtf8();
-        for (Feature feature : Feature.NEGOTIATED) {
-            if (feature.question().equals(text)) {
-                return Message.valueOf(YES);
-            }
-        }
-        return null;
+        return FEATURE_QUESTIONS.contains(request.getContent().toStringUtf8())
+                ? Message.valueOf(YES)
+                : null;
     }
 
     static Message answer(Message request, GroupState state) {

@@ -18,10 +18,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +28,6 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -44,30 +41,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * The Ratis server of this node and its {@link GroupReplica}s, by group number. Opened and closed
- * by the node; the rest may be called from any thread, but not from an event loop: these are
- * administrative calls and block.
+ * The Ratis server of this node and its {@link GroupReplica}s, by group number. Thread-safe. Its
+ * administrative calls block, so an event loop must not make them.
  */
 public final class RaftNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
-    private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
-    private static final long HEARD_MILLIS = 1_000;
-    private static final long LAG_ENTRIES = 256;
+    private static final long SNAPSHOT_TIMEOUT_MILLIS = 3_000;
 
     private final List<GroupReplica> replicas = new CopyOnWriteArrayList<>();
     private final Map<RaftGroupId, GroupReplica> byId = new ConcurrentHashMap<>();
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
 
-    /** Where the nodes are found, by the names of {@link PeerIds}. */
-    private final Map<String, HostPort> addresses;
-
-    private final PeerCapabilities peerCapabilities = new PeerCapabilities();
+    private final AddressBook addresses;
+    private final PeerVersions versions;
     private final ExecutorService saver;
     private final RaftServer server;
     private final ServerTls tls;
     private final Consumer<StartupException> fatal;
-    private final ConfigurationChanges changes = new ConfigurationChanges(this::peers);
+    private final ConfigurationChanges changes;
+    private final LeadershipTransfers transfers = new LeadershipTransfers();
 
     /**
      * Opens the storage in {@code directory}, recovering every group found there, and starts to
@@ -116,7 +109,14 @@ public final class RaftNode implements AutoCloseable {
         MonotonicTimeouts.install();
         ExitUtils.disableSystemExit();
         ExitUtils.setTerminateOnUncaughtException(false);
-        this.addresses = new ConcurrentHashMap<>(peers);
+        this.addresses = new AddressBook(peers);
+        this.changes = new ConfigurationChanges(addresses::peers);
+        this.versions =
+                new PeerVersions(
+                        peers.keySet().stream()
+                                .filter(peer -> !peer.equals(id))
+                                .map(PeerIds::node)
+                                .toList());
         this.saver = Executors.newSingleThreadExecutor(DaemonThreads.named("snapshot-writer"));
         if (clusterId != null) {
             belongTo(clusterId, firstVoters.containsKey(groups) ? groups + 1 : groups);
@@ -134,14 +134,14 @@ public final class RaftNode implements AutoCloseable {
     private GroupReplica newReplica(UUID clusterId, int group) {
         return byId.computeIfAbsent(
                 groupId(clusterId, group),
-                id -> new GroupReplica(group, id, this::peers, peerCapabilities, tls));
+                id -> new GroupReplica(group, id, addresses::all, versions, tls));
     }
 
     /** Where nodes are found from here on; others stay where they were. */
     public synchronized void find(Map<String, HostPort> moved) {
         moved.forEach(
                 (id, address) -> {
-                    if (!address.equals(addresses.put(id, address))) {
+                    if (addresses.put(id, address)) {
                         PeerRpcType.find(server, peer(id, address));
                     }
                 });
@@ -155,32 +155,12 @@ public final class RaftNode implements AutoCloseable {
         return addresses.get(id);
     }
 
-    /** The nodes and where they are found. */
-    private List<RaftPeer> peers() {
-        return addresses.entrySet().stream().map(e -> peer(e.getKey(), e.getValue())).toList();
-    }
-
     private RaftServer open(
             String id, Path directory, PeerPort port, Map<Integer, List<String>> firstVoters) {
         UnsyncedTail.rewriteAll(directory, replicas);
         RaftServer opened = null;
         try {
-            for (GroupReplica replica : replicas) {
-                groupDirectory(directory, replica.groupId()).repair();
-                List<String> voters = firstVoters.get(replica.group());
-                if (voters != null) {
-                    boolean learns = !voters.contains(id);
-                    InitialPeers.writeGroup(
-                            directory.resolve(replica.groupId().getUuid().toString()),
-                            peers(learns ? List.of(id) : voters),
-                            learns);
-                }
-            }
-            boolean joined = PeerIds.hasJoined(id);
-            // A node that joined later was never one of the first voters.
-            List<String> founders =
-                    addresses.keySet().stream().filter(peer -> !PeerIds.hasJoined(peer)).toList();
-            InitialPeers.write(directory, peers(joined ? List.of(id) : founders), joined);
+            RaftDirectory.prepare(directory, id, replicas, firstVoters, addresses);
             opened =
                     RaftServer.newBuilder()
                             .setServerId(RaftPeerId.valueOf(id))
@@ -189,7 +169,7 @@ public final class RaftNode implements AutoCloseable {
                             .setOption(RaftStorage.StartupOption.RECOVER)
                             .setStateMachineRegistry(this::stateMachine)
                             .build();
-            for (RaftPeer peer : peers()) { // before the logs tell where they were once
+            for (RaftPeer peer : addresses.all()) { // before the logs tell where they were once
                 PeerRpcType.find(opened, peer);
             }
             PeerRpcType.disk(opened).onFailure(fatal);
@@ -215,25 +195,6 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * The first group that this node once had in {@code directory} and has not any more, or not
-     * whole; -1 if all are there. Asked before a node is opened, which would begin such a group
-     * anew.
-     */
-    public static int lostGroup(Path directory, UUID clusterId, int groups) throws IOException {
-        for (int g = 0; g < groups; g++) {
-            if (!groupDirectory(directory, groupId(clusterId, g)).whole()) {
-                return g;
-            }
-        }
-        return -1;
-    }
-
-    private static GroupDirectory groupDirectory(Path directory, RaftGroupId id)
-            throws IOException {
-        return new GroupDirectory(directory.resolve(id.getUuid().toString()));
-    }
-
-    /**
      * Identity of a group: the same on all nodes of a cluster, different in every other cluster.
      */
     static RaftGroupId groupId(UUID clusterId, int group) {
@@ -255,6 +216,11 @@ public final class RaftNode implements AutoCloseable {
         return Collections.unmodifiableList(replicas);
     }
 
+    /** The versions of the other nodes, which the control plane updates. */
+    public PeerVersions versions() {
+        return versions;
+    }
+
     /** True if the group exists in this node's storage. */
     public boolean exists(GroupReplica replica) {
         return replica.division() != null;
@@ -262,7 +228,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** Creates a group in this node's storage, with all nodes as members. */
     public void create(GroupReplica replica) throws IOException {
-        add(replica, RaftGroup.valueOf(replica.groupId(), peers()));
+        add(replica, RaftGroup.valueOf(replica.groupId(), addresses.all()));
     }
 
     /**
@@ -279,19 +245,13 @@ public final class RaftNode implements AutoCloseable {
     public void createAdded(UUID clusterId, int group, List<String> voters) throws IOException {
         GroupReplica replica = newReplica(clusterId, group);
         if (!exists(replica) && voters.contains(server.getId().toString())) {
-            add(replica, RaftGroup.valueOf(replica.groupId(), peers(voters)));
+            add(replica, RaftGroup.valueOf(replica.groupId(), addresses.peers(voters)));
         } else if (!exists(replica)) {
             createToLearn(replica);
         }
         if (group == replicas.size()) {
             replicas.add(replica);
         }
-    }
-
-    /** How many groups should own slots, which decides their voters and leaders. */
-    public int wantedGroups() {
-        int wanted = replicas.get(0).state().placement().wantedGroups();
-        return wanted == 0 ? replicas.size() - 1 : wanted;
     }
 
     private void add(GroupReplica replica, RaftGroup group) throws IOException {
@@ -319,16 +279,6 @@ public final class RaftNode implements AutoCloseable {
         changes.change(server.getDivision(replica.groupId()), before, after);
     }
 
-    private List<RaftPeer> peers(List<String> ids) {
-        List<RaftPeer> found = new ArrayList<>();
-        for (String id : ids) {
-            HostPort address = addresses.get(id);
-            found.add(
-                    address == null ? RaftPeer.newBuilder().setId(id).build() : peer(id, address));
-        }
-        return found;
-    }
-
     /** Whether this node's disk has left an fsync unanswered for too long. Never blocks. */
     public boolean diskOverdue() {
         return PeerRpcType.disk(server).overdue();
@@ -354,61 +304,7 @@ public final class RaftNode implements AutoCloseable {
      * took it.
      */
     public boolean transfer(GroupReplica replica, String target) {
-        String peer =
-                replica.peers().voters().stream()
-                        .filter(id -> PeerIds.node(id).equals(target))
-                        .findFirst()
-                        .orElse("");
-        if (peer.isEmpty() || !DiskCheck.passes(replica, RaftPeerId.valueOf(peer))) {
-            return false;
-        }
-        replica.transferringLeadership(true);
-        try {
-            RaftClientReply reply =
-                    server.transferLeadership(
-                            new TransferLeadershipRequest(
-                                    clientId,
-                                    server.getId(),
-                                    replica.groupId(),
-                                    callIds.incrementAndGet(),
-                                    RaftPeerId.valueOf(peer),
-                                    TRANSFER_TIMEOUT_MILLIS));
-            return reply.isSuccess();
-        } catch (IOException e) {
-            LOG.info(
-                    "group {}: the leadership transfer to {} failed: {}",
-                    replica.group(),
-                    target,
-                    e.toString());
-            return false;
-        } finally {
-            replica.transferringLeadership(false);
-        }
-    }
-
-    /** True if {@code target} follows this node in the group closely. */
-    public boolean caughtUp(GroupReplica replica, String target) {
-        RaftServer.Division d = replica.division();
-        if (d == null || !d.getInfo().isLeaderReady()) {
-            return false;
-        }
-        boolean heard =
-                d.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-                        .anyMatch(
-                                f ->
-                                        isNode(f.getId().getId(), target)
-                                                && f.getLastRpcElapsedTimeMs() < HEARD_MILLIS);
-        long committed = d.getRaftLog().getLastCommittedIndex();
-        return heard
-                && d.getCommitInfos().stream()
-                        .anyMatch(
-                                c ->
-                                        isNode(c.getServer().getId(), target)
-                                                && c.getCommitIndex() >= committed - LAG_ENTRIES);
-    }
-
-    private static boolean isNode(ByteString peer, String node) {
-        return PeerIds.node(peer.toStringUtf8()).equals(node);
+        return transfers.transfer(server, replica, target);
     }
 
     /** Asks a group to save its state now, so that its log can be purged though it grows slowly. */
@@ -424,7 +320,7 @@ public final class RaftNode implements AutoCloseable {
                             server.getId(),
                             replica.groupId(),
                             callIds.incrementAndGet(),
-                            TRANSFER_TIMEOUT_MILLIS));
+                            SNAPSHOT_TIMEOUT_MILLIS));
         } catch (IOException e) {
             // It takes longer, or comes later; one that fails is an error of the state machine.
             LOG.info(
@@ -453,7 +349,7 @@ public final class RaftNode implements AutoCloseable {
     public PeerClient peerClient() {
         return new PeerClient(
                 replicas.isEmpty() ? RaftGroupId.randomId() : replicas.get(0).groupId(),
-                peers(),
+                addresses.all(),
                 tls);
     }
 

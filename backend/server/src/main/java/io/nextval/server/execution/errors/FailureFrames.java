@@ -1,5 +1,6 @@
 package io.nextval.server.execution.errors;
 
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Feature;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
@@ -12,6 +13,7 @@ import io.nextval.wire.Retry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 
@@ -53,29 +55,39 @@ public final class FailureFrames {
                 0);
     }
 
-    /** The command was not proposed, because a replica may be unable to read it. */
-    public static Failure unread(Feature feature, int group) {
-        return switch (feature) {
-            case BASE -> throw new IllegalArgumentException("every version supports " + feature);
-            case DATABASES ->
-                    olderNodes("group " + group + " cannot record which databases use a sequence");
-            case MEMBERS -> olderNodes("the cluster's membership cannot change");
-            case KEYS -> olderNodes("group " + group + " cannot keep idempotency keys or accounts");
-            case CREATIONS -> olderNodes("sequences cannot be created in one batch");
-            case REPLICAS -> olderNodes("REPLICAS cannot be set to 3");
-            case STAMPS -> olderNodes("this statement cannot run");
-            case INVARIANTS -> olderNodes("a sequence cannot be marked as LOADING");
-            case BUDGETS -> olderNodes("a memory budget cannot be set");
-        };
-    }
-
-    private static Failure olderNodes(String what) {
+    /** The command was not proposed, because these nodes may be unable to read it. */
+    public static Failure unread(Feature feature, int group, Map<String, Integer> older) {
+        String what =
+                switch (feature) {
+                    case BASE ->
+                            throw new IllegalArgumentException("every version supports " + feature);
+                    case DATABASES ->
+                            "group " + group + " cannot record which databases use a sequence";
+                    case MEMBERS -> "the cluster's membership cannot change";
+                    case KEYS -> "group " + group + " cannot keep idempotency keys or accounts";
+                    case CREATIONS -> "sequences cannot be created in one batch";
+                    case REPLICAS -> "REPLICAS cannot be set to 3";
+                    case STAMPS -> "this statement cannot run";
+                    case INVARIANTS -> "a sequence cannot be marked as LOADING";
+                    case BUDGETS -> "a memory budget cannot be set";
+                };
         return new Failure(
                 SqlState.UPGRADE_INCOMPLETE,
                 Retry.NEVER,
-                what + " until all nodes have confirmed that they support it",
+                what + " until all nodes are upgraded: " + ClusterVersion.describe(older),
                 "",
                 "Upgrade and start every node, then retry.",
+                0);
+    }
+
+    /** The cluster has no slot map yet; nothing was executed. */
+    public static Failure bootstrapping(String status) {
+        return new Failure(
+                SqlState.CANNOT_CONNECT_NOW,
+                Retry.SAFE,
+                "the cluster is not ready: " + status,
+                "",
+                "",
                 0);
     }
 

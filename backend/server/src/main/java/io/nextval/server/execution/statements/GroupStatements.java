@@ -1,7 +1,8 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.cluster.groups.GroupCount;
+import io.nextval.server.cluster.bootstrap.SequencerGroups;
+import io.nextval.server.cluster.planner.GroupCount;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.state.GroupState;
@@ -93,7 +94,11 @@ final class GroupStatements {
     private int automatic() {
         int nodes = (int) view.knownNodes().stream().filter(node -> !node.leaving()).count();
         return Math.min(
-                Math.max(1, GroupCount.automatic(nodes, placement().wantedGroups())),
+                Math.max(
+                        1,
+                        SequencerGroups.isConfigured()
+                                ? placement().wantedGroups()
+                                : GroupCount.automatic(nodes, placement().wantedGroups())),
                 StateLimits.GROUPS_MAX);
     }
 

@@ -67,7 +67,7 @@ class GroupStateMachineTest {
         RaftGroupId id = RaftGroupId.randomId();
         try (GroupReplica replica =
                         new GroupReplica(
-                                GROUP, id, List::of, new PeerCapabilities(), ServerTls.OFF);
+                                GROUP, id, List::of, new PeerVersions(List.of()), ServerTls.OFF);
                 RaftStorage storage = storage();
                 GroupStateMachine machine =
                         new GroupStateMachine(GROUP, replica, saver, fatal::add)) {
@@ -158,7 +158,7 @@ class GroupStateMachineTest {
         RaftGroupId id = RaftGroupId.randomId();
         try (GroupReplica replica =
                         new GroupReplica(
-                                GROUP, id, List::of, new PeerCapabilities(), ServerTls.OFF);
+                                GROUP, id, List::of, new PeerVersions(List.of()), ServerTls.OFF);
                 RaftStorage storage = storage();
                 GroupStateMachine machine =
                         new GroupStateMachine(GROUP, replica, saver, failure -> {})) {
@@ -181,7 +181,7 @@ class GroupStateMachineTest {
         RaftGroupId id = RaftGroupId.randomId();
         try (GroupReplica replica =
                         new GroupReplica(
-                                GROUP, id, List::of, new PeerCapabilities(), ServerTls.OFF);
+                                GROUP, id, List::of, new PeerVersions(List.of()), ServerTls.OFF);
                 RaftStorage storage = storage();
                 GroupStateMachine machine =
                         new GroupStateMachine(GROUP, replica, saver, failure -> {})) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.Feature;
 import io.nextval.server.command.ForgetNodeCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.command.RecordNodeCommand;
@@ -72,10 +71,12 @@ class PeerRequestsTest {
     }
 
     @Test
-    void saysThatItReadsEveryKindOfCommands() {
-        for (Feature kind : Feature.NEGOTIATED) {
-            Message answer = PeerRequests.answer(PeerRequests.reads(kind));
-            assertThat(answer).as("%s", kind).isNotNull().matches(PeerRequests::isYes);
+    void answersTheFeatureQuestionsOfEarlierReleases() {
+        for (String kind :
+                "databases members keys creations replicas budgets stamps".split(" ", -1)) {
+            Message answer = PeerRequests.answer(Message.valueOf("reads " + kind + "?"));
+            assertThat(answer).as(kind).isNotNull();
+            assertThat(answer.getContent().toStringUtf8()).isEqualTo("yes");
         }
         assertThat(PeerRequests.answer(PeerRequests.whoIs("n3"))).isNull();
     }

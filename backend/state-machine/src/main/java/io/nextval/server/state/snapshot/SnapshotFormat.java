@@ -106,7 +106,7 @@ public final class SnapshotFormat {
     /** The first that has added groups, slot moves and renames. */
     public static final int WITH_TRANSFERS = 10;
 
-    /** The first of a group that enforces the invariants, and records their violations. */
+    /** The first of a group whose log has a cluster version, and that enforces the invariants. */
     public static final int WITH_INVARIANTS = 11;
 
     static final int VERSION = WITH_INVARIANTS;

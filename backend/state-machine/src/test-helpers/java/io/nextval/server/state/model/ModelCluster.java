@@ -12,6 +12,7 @@ import io.nextval.server.command.BatchCodec;
 import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.BeginTaskCommand;
 import io.nextval.server.command.CheckSequencesCommand;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandTag;
 import io.nextval.server.command.CompleteTaskCommand;
@@ -26,6 +27,7 @@ import io.nextval.server.command.OnCounterCommand;
 import io.nextval.server.command.PrepareTaskCommand;
 import io.nextval.server.command.RegisterClientCommand;
 import io.nextval.server.command.RememberDropsCommand;
+import io.nextval.server.command.SetClusterVersionCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.Answer;
@@ -168,9 +170,10 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
 
     /** Makes every group enforce the invariants. */
     public void check() {
-        for (int group = 1; group <= GROUPS; group++) {
-            submit(group, new CheckSequencesCommand());
-        }
+        // Either command does that in a sequencer group.
+        submit(0, new SetClusterVersionCommand(ClusterVersion.CURRENT));
+        submit(1, new SetClusterVersionCommand(ClusterVersion.CURRENT));
+        submit(2, new CheckSequencesCommand());
     }
 
     /** Starts a group again from its snapshot, which must read back as the same state. */

@@ -1,0 +1,145 @@
+package io.nextval.server.cluster.control;
+
+import io.nextval.server.cluster.health.ClusterHealth;
+import io.nextval.server.cluster.health.Heartbeat;
+import io.nextval.server.cluster.health.HeartbeatCodec;
+import io.nextval.server.cluster.health.LegacyStatus;
+import io.nextval.server.cluster.health.Timing;
+import io.nextval.server.cluster.peers.PeerStatusExchange;
+import io.nextval.server.command.ClusterVersion;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Polls the peers for their heartbeats, and answers their polls. A peer of a release before 0.3.0
+ * is asked that release's questions, and this node answers those too. {@link #poll} runs on the
+ * {@link Loop}.
+ *
+ * <p>A follower only replies to its leader, so Raft does not show it that its outgoing connections
+ * fail. Polling does.
+ */
+public final class HeartbeatExchange {
+    private static final Logger LOG = LoggerFactory.getLogger(HeartbeatExchange.class);
+
+    private final PeerStatusExchange others;
+    private final UUID cluster;
+    private final Loop loop;
+
+    /** The nodes that have not answered their latest poll yet. */
+    private final Set<String> awaited = new HashSet<>();
+
+    private final Set<String> older = ConcurrentHashMap.newKeySet();
+
+    HeartbeatExchange(PeerStatusExchange others, UUID cluster, Loop loop) {
+        this.others = others;
+        this.cluster = cluster;
+        this.loop = loop;
+    }
+
+    /**
+     * Answers the peers' polls from now on.
+     *
+     * @param address this node's {@link #address}; empty while it belongs to no cluster
+     */
+    public static void answer(
+            PeerStatusExchange others, Supplier<String> address, Supplier<Heartbeat> own) {
+        others.answerWith(
+                PeerStatusExchange.HEARTBEAT,
+                () -> address.get() + " " + HeartbeatCodec.encode(own.get()));
+        others.answerWith(PeerStatusExchange.WHICH_LEADS, () -> LegacyStatus.answer(own.get()));
+        others.answerWith(
+                PeerStatusExchange.WHICH_HEAP, () -> Long.toString(own.get().heapBytes()));
+        others.answerWith(PeerStatusExchange.DEFAULT_VOTERS, () -> "yes");
+    }
+
+    /** Precedes a heartbeat, so that a node at the address of another is not taken for that one. */
+    public static String address(UUID cluster, String node) {
+        return cluster + "/" + node;
+    }
+
+    void poll(ClusterHealth health, Controller controller) {
+        for (String node : health.nodes().keySet()) {
+            if (!node.equals(health.self()) && awaited.add(node)) {
+                var unused =
+                        (older.contains(node) ? askOlder(node, health) : ask(node, health))
+                                .whenComplete(
+                                        (heartbeat, failure) ->
+                                                loop.after(
+                                                        0,
+                                                        () ->
+                                                                answered(
+                                                                        node,
+                                                                        heartbeat,
+                                                                        failure,
+                                                                        controller)));
+            }
+        }
+    }
+
+    private void answered(
+            String node, Heartbeat heartbeat, @Nullable Throwable failure, Controller controller) {
+        awaited.remove(node);
+        if (failure == null) {
+            controller.received(node, heartbeat);
+        } else {
+            LOG.trace("node {} sent no heartbeat", node, failure);
+        }
+    }
+
+    private CompletableFuture<Heartbeat> ask(String node, ClusterHealth health) {
+        String prefix = address(cluster, node) + " ";
+        return question(node, PeerStatusExchange.HEARTBEAT)
+                .thenCompose(
+                        text -> {
+                            if (text.isEmpty()
+                                    && health.catalog().contents().version()
+                                            < ClusterVersion.V0_3) {
+                                older.add(node);
+                                return askOlder(node, health);
+                            } else if (!text.startsWith(prefix)) {
+                                throw new IllegalArgumentException("another node has answered");
+                            }
+                            return CompletableFuture.completedFuture(
+                                    HeartbeatCodec.decode(text.substring(prefix.length())));
+                        });
+    }
+
+    private CompletableFuture<Heartbeat> askOlder(String node, ClusterHealth health) {
+        return question(node, PeerStatusExchange.WHICH_LEADS)
+                .thenCompose(
+                        answer -> {
+                            int version = LegacyStatus.version(answer);
+                            if (version >= ClusterVersion.V0_3) {
+                                older.remove(node);
+                                throw new IllegalArgumentException("the node has been upgraded");
+                            }
+                            CompletableFuture<String> heap =
+                                    version == ClusterVersion.V0_2
+                                            ? question(node, PeerStatusExchange.WHICH_HEAP)
+                                            : CompletableFuture.completedFuture("");
+                            return heap.thenApply(
+                                    bytes ->
+                                            LegacyStatus.heartbeat(
+                                                    answer,
+                                                    bytes.isEmpty() ? 0 : Long.parseLong(bytes),
+                                                    health.nodes().keySet(),
+                                                    health.groups().size()));
+                        });
+    }
+
+    /** Gives up early enough for the next poll to arrive before the peer counts as silent. */
+    private CompletableFuture<String> question(String node, String question) {
+        return others.ask(
+                node, question, TimeUnit.NANOSECONDS.toMillis(Timing.PATIENCE - Timing.HEARTBEAT));
+    }
+}

@@ -1,0 +1,77 @@
+package io.nextval.server.cluster.health;
+
+import io.nextval.server.command.CommandLimits;
+import io.nextval.server.state.Slots;
+import io.nextval.wire.codec.ByteReader;
+import io.nextval.wire.codec.ByteWriter;
+
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Encodes a {@link Heartbeat}. Control requests carry text, so the bytes are in Base64. Stateless.
+ *
+ * <pre>
+ * heartbeat := version | heap bytes | stopping | connectivity u8 | slow disk | warm | recovering
+ *            | n, ready group… | n, reached node… | n, serving node…
+ * </pre>
+ *
+ * <p>A later version may append fields, which earlier versions ignore.
+ */
+public final class HeartbeatCodec {
+    private HeartbeatCodec() {}
+
+    public static String encode(Heartbeat heartbeat) {
+        ByteWriter out = new ByteWriter(64, IllegalArgumentException::new);
+        out.writeUnsigned(heartbeat.version());
+        out.writeUnsigned(heartbeat.heapBytes());
+        out.writeBoolean(heartbeat.stopping());
+        out.writeByte(heartbeat.connectivity().ordinal());
+        out.writeBoolean(heartbeat.slowDisk());
+        out.writeBoolean(heartbeat.warm());
+        out.writeBoolean(heartbeat.recovering());
+        out.writeUnsigned(heartbeat.ready().size());
+        heartbeat.ready().forEach(out::writeUnsigned);
+        for (Set<String> nodes : List.of(heartbeat.reaches(), heartbeat.serving())) {
+            out.writeUnsigned(nodes.size());
+            nodes.forEach(out::writeText);
+        }
+        return Base64.getEncoder().encodeToString(out.toByteArray());
+    }
+
+    /**
+     * Decodes a peer's heartbeat.
+     *
+     * @throws IllegalArgumentException if the text is malformed
+     */
+    public static Heartbeat decode(String text) {
+        ByteReader in =
+                new ByteReader(
+                        ByteBuffer.wrap(Base64.getDecoder().decode(text)),
+                        IllegalArgumentException::new);
+        Heartbeat.Connectivity[] levels = Heartbeat.Connectivity.values();
+        return new Heartbeat(
+                (int) in.readUpTo(Integer.MAX_VALUE, "version"),
+                in.readUpTo(Long.MAX_VALUE, "heap"),
+                in.readBoolean("stopping"),
+                levels[in.readByteUpTo(levels.length - 1, "connectivity")],
+                in.readBoolean("slow disk"),
+                in.readBoolean("warm"),
+                in.readBoolean("recovering"),
+                set(in, () -> (int) in.readUpTo(Slots.COUNT, "group")),
+                set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
+                set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")));
+    }
+
+    private static <T> Set<T> set(ByteReader in, Supplier<T> element) {
+        Set<T> elements = new HashSet<>();
+        for (int left = in.readCount(Slots.COUNT + 1, 1, "count"); left > 0; left--) {
+            elements.add(element.get());
+        }
+        return elements;
+    }
+}

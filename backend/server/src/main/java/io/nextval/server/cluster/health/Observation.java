@@ -1,0 +1,44 @@
+package io.nextval.server.cluster.health;
+
+import io.nextval.server.consensus.raft.GroupPeers;
+import io.nextval.server.state.GroupState;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a node sees of itself and of its replicas at one moment.
+ *
+ * @param peers the ids of the other nodes
+ * @param slowDisk whether its latest timed fsync was slow
+ * @param diskOverdue whether an fsync is overdue; the node can then neither commit nor transfer
+ * @param warm see {@link Heartbeat#warm}
+ * @param createdGroups how many groups it has finished creating, the catalog included
+ * @param replicas by group number
+ */
+public record Observation(
+        Set<String> peers,
+        boolean slowDisk,
+        boolean diskOverdue,
+        boolean warm,
+        int createdGroups,
+        List<Replica> replicas) {
+    /**
+     * What Raft shows of one group.
+     *
+     * @param leader the id of the leader if it was heard from recently; otherwise empty
+     * @param leading whether this node leads, and has applied all earlier terms
+     * @param keepsUp whether this node has applied nearly all that is committed
+     * @param following on the leader, the ids of the nodes that have nearly all of the log
+     * @param commands how many commands this node has applied
+     */
+    public record Replica(
+            GroupPeers peers,
+            String leader,
+            boolean leading,
+            long term,
+            boolean keepsUp,
+            Set<String> following,
+            long commands,
+            GroupState state) {}
+}

@@ -1,0 +1,55 @@
+package io.nextval.server.consensus.raft;
+
+import io.nextval.server.config.HostPort;
+
+import org.apache.ratis.protocol.RaftPeer;
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The Raft addresses of the nodes, by {@linkplain PeerIds peer id}. Thread-safe. */
+final class AddressBook {
+    private final Map<String, HostPort> addresses;
+
+    AddressBook(Map<String, HostPort> initial) {
+        addresses = new ConcurrentHashMap<>(initial);
+    }
+
+    /** Records an address, and returns whether it is new. */
+    boolean put(String id, HostPort address) {
+        return !address.equals(addresses.put(id, address));
+    }
+
+    @Nullable HostPort get(String id) {
+        return addresses.get(id);
+    }
+
+    int size() {
+        return addresses.size();
+    }
+
+    /** The nodes that bootstrapped the cluster. A node that joined was never a first voter. */
+    List<String> founders() {
+        return addresses.keySet().stream().filter(peer -> !PeerIds.hasJoined(peer)).toList();
+    }
+
+    List<RaftPeer> all() {
+        return peers(List.copyOf(addresses.keySet()));
+    }
+
+    /** These peers; one whose address is unknown has none. */
+    List<RaftPeer> peers(List<String> ids) {
+        List<RaftPeer> found = new ArrayList<>();
+        for (String id : ids) {
+            HostPort address = addresses.get(id);
+            found.add(
+                    address == null
+                            ? RaftPeer.newBuilder().setId(id).build()
+                            : RaftNode.peer(id, address));
+        }
+        return found;
+    }
+}

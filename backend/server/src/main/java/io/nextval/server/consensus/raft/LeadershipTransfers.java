@@ -1,0 +1,55 @@
+package io.nextval.server.consensus.raft;
+
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Transfers the leadership of groups that this node leads. Thread-safe; blocks for seconds. */
+final class LeadershipTransfers {
+    private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfers.class);
+    private static final long TIMEOUT_MILLIS = 3_000;
+
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+
+    /** See {@link RaftNode#transfer}. */
+    boolean transfer(RaftServer server, GroupReplica replica, String target) {
+        String peer =
+                replica.peers().voters().stream()
+                        .filter(id -> PeerIds.node(id).equals(target))
+                        .findFirst()
+                        .orElse("");
+        if (peer.isEmpty() || !DiskCheck.passes(replica, RaftPeerId.valueOf(peer))) {
+            return false;
+        }
+        replica.transferringLeadership(true);
+        try {
+            RaftClientReply reply =
+                    server.transferLeadership(
+                            new TransferLeadershipRequest(
+                                    clientId,
+                                    server.getId(),
+                                    replica.groupId(),
+                                    callIds.incrementAndGet(),
+                                    RaftPeerId.valueOf(peer),
+                                    TIMEOUT_MILLIS));
+            return reply.isSuccess();
+        } catch (IOException e) {
+            LOG.info(
+                    "group {}: the leadership transfer to {} failed: {}",
+                    replica.group(),
+                    target,
+                    e.toString());
+            return false;
+        } finally {
+            replica.transferringLeadership(false);
+        }
+    }
+}

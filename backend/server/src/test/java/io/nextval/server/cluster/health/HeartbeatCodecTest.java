@@ -1,0 +1,82 @@
+package io.nextval.server.cluster.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.nextval.testkit.Seed;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+
+@Timeout(30)
+final class HeartbeatCodecTest {
+    private static final Heartbeat SAMPLE =
+            new Heartbeat(
+                    4,
+                    1 << 20,
+                    false,
+                    Heartbeat.Connectivity.PARTIAL,
+                    true,
+                    true,
+                    false,
+                    Set.of(2),
+                    Set.of("n2"),
+                    Set.of());
+    private static final byte[] BYTES = {4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 2, 'n', '2', 0};
+
+    private static String text(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    @Test
+    void keepsItsFormatAndIgnoresTheFieldsOfLaterVersions() {
+        assertThat(HeartbeatCodec.encode(SAMPLE)).isEqualTo(text(BYTES));
+        assertThat(HeartbeatCodec.decode(text(Arrays.copyOf(BYTES, BYTES.length + 9))))
+                .isEqualTo(SAMPLE);
+    }
+
+    @Test
+    void decodesOrRefusesDamagedBytes() {
+        Random random = new Random(Seed.next("HeartbeatCodecTest"));
+        for (int run = 0; run < 20_000; run++) {
+            byte[] bytes = Arrays.copyOf(BYTES, 1 + random.nextInt(2 * BYTES.length));
+            for (int damage = random.nextInt(4); damage > 0; damage--) {
+                bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+            }
+            Heartbeat[] decoded = {SAMPLE};
+            Throwable refusal =
+                    catchThrowable(() -> decoded[0] = HeartbeatCodec.decode(text(bytes)));
+
+            assertThat(refusal == null || refusal instanceof IllegalArgumentException)
+                    .as("%s", refusal)
+                    .isTrue();
+            assertThat(HeartbeatCodec.decode(HeartbeatCodec.encode(decoded[0])))
+                    .isEqualTo(decoded[0]);
+        }
+    }
+
+    /** The answers are those of the three releases. */
+    @Test
+    void tellsTheReleasesApartByTheirOldAnswers() {
+        assertThat(
+                        Stream.of(
+                                        "",
+                                        "groups",
+                                        "groups 0 2",
+                                        "groups 1 connected",
+                                        "groups partial slow",
+                                        LegacyStatus.answer(SAMPLE))
+                                .map(LegacyStatus::version))
+                .containsExactly(1, 2, 2, 3, 3, 4);
+        assertThat(LegacyStatus.heartbeat("", 0, Set.of(), 2).ready()).containsOnly(0, 1);
+        assertThat(LegacyStatus.heartbeat("groups 1 connected", 0, Set.of(), 2).ready())
+                .containsOnly(1);
+        assertThat(LegacyStatus.answer(SAMPLE)).startsWith("groups partial slow");
+    }
+}

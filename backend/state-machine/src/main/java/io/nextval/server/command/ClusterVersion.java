@@ -1,0 +1,48 @@
+package io.nextval.server.command;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The versions of the log format, one for each release. A node reads the commands of its own
+ * version and of all earlier ones. A cluster's version is that of its oldest node.
+ */
+public final class ClusterVersion {
+    /** The version of a node that has not reported one, or of a log that proves none. */
+    public static final int UNKNOWN = 0;
+
+    /** Release a1944e3. */
+    public static final int FIRST = 1;
+
+    /** Release 5b4221f3. */
+    public static final int SECOND = 2;
+
+    public static final int V0_2 = 3;
+
+    /** The first version that is written to the log, see {@link SetClusterVersionCommand}. */
+    public static final int V0_3 = 4;
+
+    public static final int CURRENT = V0_3;
+
+    private ClusterVersion() {}
+
+    /**
+     * Says which nodes hold an upgrade back, as in {@code node n3 runs release 0.2.0}.
+     *
+     * @param older the versions of those nodes, by node id
+     */
+    public static String describe(Map<String, Integer> older) {
+        return older.entrySet().stream()
+                .map(node -> "node " + node.getKey() + " " + runs(node.getValue()))
+                .collect(Collectors.joining(", and "));
+    }
+
+    private static String runs(int version) {
+        return switch (version) {
+            case FIRST -> "runs release a1944e3";
+            case SECOND -> "runs release 5b4221f3";
+            case V0_2 -> "runs release 0.2.0";
+            default -> "has not reported its version";
+        };
+    }
+}
