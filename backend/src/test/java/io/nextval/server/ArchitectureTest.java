@@ -256,6 +256,36 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /** The simulation runs these classes in one thread, and a seed must repeat its run. */
+    @Test
+    void theControlPlaneDecidesWithoutClocksAndThreads() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(packages(List.of("cluster.health", "cluster.planner")))
+                .or()
+                .haveNameMatching(
+                        ".*\\.(Controller|ActionExecutor|GroupLayout|VoterReplacement|TwoPhaseCommit|TransferCoordinator)(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(
+                        "java\\.lang\\.(System|Thread|Runtime)|java\\.time\\.(Clock|Instant)|java\\.(io|net)\\..*"
+                                + "|.*(Random|Executor|Executors|ExecutorService|RaftNode|GroupReplica)(?<!ActionExecutor)"
+                                + "|io\\.nextval\\.server\\.threads\\..*|org\\.apache\\.ratis\\..*")
+                .orShould()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "it blocks, or uses a timer or a system property",
+                                call ->
+                                        call.getName().matches("get(Long|Integer)")
+                                                || (call.getTargetOwner()
+                                                                .isAssignableTo(
+                                                                        CompletionStage.class)
+                                                        && call.getName()
+                                                                .matches(
+                                                                        "get|join|.*Async|.*Timeout"))))
+                .check(CLASSES);
+    }
+
     @Test
     void librariesStayInThePackageThatIsThereForThem() {
         Map<String, List<String>> homes =

@@ -1,0 +1,56 @@
+package io.nextval.server.cluster.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * Runs {@link RandomRun}s. {@code -Dnextval.simulation.runs} sets their number, and {@code
+ * -Dnextval.simulation.seed} repeats one.
+ */
+@Timeout(1_800)
+final class SimulationTest {
+    private static final int RUNS = Integer.getInteger("nextval.simulation.runs", 2_000);
+
+    @Test
+    void keepsItsInvariantsAndConvergesAfterRandomFaults() {
+        Long only = Long.getLong("nextval.simulation.seed");
+        LongStream seeds = only == null ? LongStream.range(0, RUNS) : LongStream.of(only);
+
+        List<String> failures =
+                seeds.parallel()
+                        .mapToObj(SimulationTest::failure)
+                        .filter(text -> !text.isEmpty())
+                        .toList();
+
+        failures.forEach(failure -> System.out.println(failure.lines().findFirst().orElseThrow()));
+        assertThat(failures.size())
+                .as(
+                        "failed runs, the first of which are:%n%s",
+                        failures.stream().limit(3).collect(Collectors.joining("\n\n")))
+                .isZero();
+    }
+
+    private static String failure(long seed) {
+        try {
+            RandomRun.of(seed);
+            return "";
+        } catch (AssertionError e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    @Test
+    void aSeedRepeatsItsRunExactly() {
+        for (long seed = 0; seed < 20; seed++) {
+            assertThat(RandomRun.of(seed).trace)
+                    .isEqualTo(RandomRun.of(seed).trace)
+                    .isNotEqualTo(RandomRun.of(seed + 1).trace);
+        }
+    }
+}
