@@ -14,15 +14,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The settings that Ratis runs with here. Each line that differs from Ratis' default has its reason
- * in {@code docs/decisions/ratis-settings.md}.
+ * The configuration of Ratis. {@code docs/decisions/ratis-settings.md} gives the reason for each
+ * setting that differs from Ratis' default.
  */
 final class RaftSettings {
     static final int SNAPSHOTS_KEPT = 2;
 
     private RaftSettings() {}
 
-    /** Properties of the server with this directory; single: nobody else stands for election. */
+    /**
+     * The properties of a server that stores its groups in this directory.
+     *
+     * @param single whether this is the only node, so that no other can be a candidate
+     */
     static RaftProperties server(Path storage, boolean single) {
         RaftProperties p = storedIn(storage);
         RaftConfigKeys.Rpc.setType(p, new PeerRpcType());
@@ -55,9 +59,9 @@ final class RaftSettings {
     }
 
     /**
-     * Sets the timeout of a group that has had no leader since this node opened it. Ratis reads it
-     * at each election, and waits no longer for the votes, so a single node's is too short for
-     * peers.
+     * Sets the election timeout of a group that has had no leader since this node opened it. Ratis
+     * reads it at each election, and also waits only this long for the votes. So the value for a
+     * single node is too short once that node has peers.
      */
     static void firstElection(RaftProperties p, boolean single) {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, scaled(single ? 20 : 600));
