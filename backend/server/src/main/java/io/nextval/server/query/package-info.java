@@ -7,8 +7,8 @@
  * <p>{@code plan} uses Calcite to resolve names and types and to produce relational algebra, which
  * {@code operator} converts to executable operators. The engine then fetches the data that the plan
  * scans, without blocking a thread, and runs the operators over it. The remaining packages are
- * {@code function}, {@code view}, {@code run}, {@code pattern}, {@code time} and {@code value};
- * each depends only on those after it.
+ * {@code function}, {@code view}, {@code run}, {@code pattern} and {@code value}; each depends only
+ * on those after it.
  *
  * <p>Any user can send any query. Every query therefore has limits on time, rows and memory ({@code
  * QueryLimits}), and no code is generated at run time. A view must omit what the user may not see
