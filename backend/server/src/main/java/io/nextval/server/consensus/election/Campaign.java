@@ -33,7 +33,7 @@ final class Campaign {
         return member.getInfo().isFollower() && leader.equals(member.getInfo().getLeaderId());
     }
 
-    /** Whether this node is a running follower with a vote. */
+    /** Whether this node is a running follower and a voter. */
     static boolean mayStart(RaftServer.Division member) {
         return member.getInfo().isFollower()
                 && member.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING

@@ -72,7 +72,7 @@ public final class LeaderSilenceDetector {
 
     /** The detector's state for one group. */
     private static final class Silence {
-        /** Ticks since this node last had a reason to leave the group to a leader or candidate. */
+        /** Ticks since this node last had a reason to defer to a leader or candidate. */
         private int ticks;
 
         /** Ticks since the last message from the leader. */
@@ -223,7 +223,7 @@ public final class LeaderSilenceDetector {
         }
     }
 
-    /** The voters but the silent leader take turns, in the order of their ids. */
+    /** All voters except the silent leader take turns, in the order of their ids. */
     private static boolean hasTurn(RaftServer.Division member, int ticks) {
         RaftPeerId leader = member.getInfo().getLeaderId();
         List<String> order =

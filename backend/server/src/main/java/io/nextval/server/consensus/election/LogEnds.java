@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Where the logs of a group's members end, as far as one of them knows. One thread. */
+/** The last log entry of each voter of a group, as far as this node knows. Not thread-safe. */
 final class LogEnds {
     private final RaftGroupId group;
     private final SplitVoteGuard.Candidate self;
@@ -27,17 +27,20 @@ final class LogEnds {
         this.self = self;
     }
 
-    /** There is another member that votes. */
+    /** Registers another voter, whose log position is not known yet. */
     void expect(String member) {
         others.put(member, new End(Source.NONE, null));
     }
 
-    /** It has noticed that the leader has ended, so its log does not grow any more. */
+    /**
+     * Records a voter's announcement. The voter has noticed the leader's exit, so its log no longer
+     * grows.
+     */
     void told(String member, TermIndex last) {
         others.put(member, new End(Source.TOLD, last));
     }
 
-    /** Its log goes at least so far. */
+    /** Records a voter's pre-vote reply, which is only a lower bound: its log may still grow. */
     void answered(String member, TermIndex last) {
         others.compute(
                 member,
@@ -47,7 +50,7 @@ final class LogEnds {
                                 : new End(Source.ANSWER, last));
     }
 
-    /** It cannot be reached. What it told before holds. */
+    /** Records that a voter is unreachable. Its earlier announcement, if any, still counts. */
     void gone(String member) {
         others.compute(
                 member,
@@ -57,14 +60,20 @@ final class LogEnds {
                                 : new End(Source.GONE, null));
     }
 
-    /** Whether all that are there have told where their logs end, and this member is first. */
+    /**
+     * Whether every reachable voter has announced its last entry, and {@link #firstByAnswers}
+     * holds.
+     */
     boolean first() {
         return others.values().stream()
                         .allMatch(e -> e.source == Source.TOLD || e.source == Source.GONE)
                 && firstByAnswers();
     }
 
-    /** Whether this member is first of those that are heard of, which are a majority. */
+    /**
+     * Whether this node precedes every voter whose last entry it knows, and forms a quorum with
+     * them.
+     */
     boolean firstByAnswers() {
         int heard = 1;
         for (Map.Entry<String, End> other : others.entrySet()) {

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Makes this node give up the leadership of a group. The term stays the same, so Ratis writes
  * nothing, and it works while the disk hangs. Callers with requests in flight are told that the
- * outcome is unknown, and retry at the next leader. Any thread; nothing blocks.
+ * outcome is unknown, and retry at the next leader. Thread-safe and non-blocking.
  */
 public final class StepDown {
     private static final Logger LOG = LoggerFactory.getLogger(StepDown.class);
@@ -85,8 +85,9 @@ public final class StepDown {
     }
 
     /**
-     * Saves the followers their election timeout. A follower accepts only if it has the entry that
-     * the request names, so the first to accept has the longest log, and wins.
+     * Asks a successor to campaign without waiting for its election timeout. A follower accepts
+     * only if it has the entry that the request names, so the first to accept has the longest log,
+     * and wins.
      */
     private void startElection(RaftGroupId group, List<RaftPeer> successors) throws IOException {
         List<RaftPeer> candidates = new ArrayList<>(successors);

@@ -24,7 +24,7 @@ import java.io.IOException;
  * learner votes, and a voter that has missed a promotion votes for the promoted node. A candidate
  * counts only the voters of its own configuration.
  *
- * <p><b>Pre-votes</b> bind nobody. Ratis answers those between voters.
+ * <p><b>Pre-votes</b> are not binding. Ratis answers those between voters.
  */
 public final class Votes {
     /** How a request describes an empty log. */
@@ -81,7 +81,9 @@ public final class Votes {
         return granted;
     }
 
-    /** Whether the current term has no leader yet, and this replica no vote for another node. */
+    /**
+     * Whether the current term has no leader yet, and this replica has not voted for another node.
+     */
     private static boolean isOpenTo(RaftServer.Division member, RaftPeerId candidate) {
         RaftPeerId votedFor = RatisInternals.votedFor(member);
         return member.getInfo().getLeaderId() == null

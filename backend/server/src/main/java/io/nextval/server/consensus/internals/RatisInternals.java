@@ -199,7 +199,9 @@ public final class RatisInternals {
         change(leader, () -> NOTIFY_APPENDERS.invoke(leaderState(leader)));
     }
 
-    /** Makes a leader treat a follower as a member, and no longer as a node that is being added. */
+    /**
+     * Makes a leader treat a follower as caught up, and no longer as a node that is being added.
+     */
     public static void markCaughtUp(Division leader, FollowerInfo follower) {
         change(leader, () -> CATCH_UP.invoke(follower));
     }

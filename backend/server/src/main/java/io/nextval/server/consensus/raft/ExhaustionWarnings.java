@@ -98,7 +98,7 @@ final class ExhaustionWarnings {
         return mayCycle ? "T" + cycle.substring(1) : "It cannot be extended";
     }
 
-    /** A name may have a line break in it. */
+    /** Escapes control characters, because a name may contain a line break. */
     private static String printable(String name) {
         StringBuilder shown = new StringBuilder(name.length());
         for (int i = 0; i < name.length(); i++) {

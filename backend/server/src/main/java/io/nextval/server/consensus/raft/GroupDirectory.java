@@ -26,7 +26,7 @@ import java.util.UUID;
  * <pre>
  *   current/raft-meta           term and vote
  *   current/raft-meta.spare     its last complete version, see {@link SpareVote}
- *   current/raft-meta.conf      the configuration: the members, and the entry that set them
+ *   current/raft-meta.conf      the configuration: voters, learners, and its log index
  *   current/log_0-99            a closed segment, see {@link StoredLog}
  *   current/log_inprogress_100  the open segment
  *   sm/snapshot.TERM_INDEX      see {@link SnapshotFiles}
@@ -103,7 +103,7 @@ final class GroupDirectory {
      * snapshot that the log continues.
      */
     boolean whole() throws IOException {
-        return formatted() && log.complete() && !(empty() && hasAppliedMembers());
+        return formatted() && log.complete() && !(empty() && hasAppliedConfiguration());
     }
 
     private boolean formatted() {
@@ -115,7 +115,7 @@ final class GroupDirectory {
     }
 
     /** Whether the configuration came from a log entry, which proves that a log existed. */
-    private boolean hasAppliedMembers() throws IOException {
+    private boolean hasAppliedConfiguration() throws IOException {
         Path members = current.resolve("raft-meta.conf");
         return Files.exists(members)
                 && LogEntryProto.parseFrom(Files.readAllBytes(members)).getIndex() >= 0;
@@ -128,7 +128,7 @@ final class GroupDirectory {
      */
     void repair() throws IOException {
         if (!formatted() && empty()) {
-            // Its creation was interrupted. Ratis would open it as a group without members.
+            // Its creation was interrupted. Ratis would open it with an empty configuration.
             FileUtils.deleteFully(directory);
             return;
         }

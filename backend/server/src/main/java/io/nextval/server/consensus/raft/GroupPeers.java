@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Who is in a group, by the names of {@link PeerIds}, as one node's log says.
+ * A group's configuration according to one node's log, as {@linkplain PeerIds peer ids}.
  *
- * @param voters those that vote
- * @param learners those that get the log and do not vote
- * @param settled whether a majority has this, and no change is under way
+ * @param voters the replicas that vote
+ * @param learners the replicas that receive the log but do not vote
+ * @param settled whether the configuration is committed, and is not a joint one
  */
 public record GroupPeers(List<String> voters, List<String> learners, boolean settled) {
     static final GroupPeers NONE = new GroupPeers(List.of(), List.of(), false);
@@ -35,27 +35,27 @@ public record GroupPeers(List<String> voters, List<String> learners, boolean set
         return peers.stream().map(peer -> peer.getId().toString()).sorted().toList();
     }
 
-    /** True if the peer votes or learns. */
+    /** Whether the peer is a voter or a learner. */
     public boolean has(String peer) {
         return voters.contains(peer) || learners.contains(peer);
     }
 
-    /** With another learner. */
+    /** A copy with this peer added as a learner. */
     public GroupPeers withLearner(String peer) {
         return new GroupPeers(voters, with(learners, peer), false);
     }
 
-    /** With a vote for this learner. */
+    /** A copy in which this learner is a voter. */
     public GroupPeers promoted(String peer) {
         return new GroupPeers(with(voters, peer), without(learners, peer), false);
     }
 
-    /** Without that peer. */
+    /** A copy without this peer. */
     public GroupPeers without(String peer) {
         return new GroupPeers(without(voters, peer), without(learners, peer), false);
     }
 
-    /** Without the vote of that peer, which learns from then on. */
+    /** A copy in which this voter is a learner. */
     public GroupPeers demoted(String peer) {
         return without(peer).withLearner(peer);
     }

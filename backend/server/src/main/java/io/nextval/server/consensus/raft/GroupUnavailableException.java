@@ -1,8 +1,8 @@
 package io.nextval.server.consensus.raft;
 
 /**
- * A group gave no answer in time: it has no leader that a majority follows, or this node does not
- * reach it. What was asked may still be executed.
+ * A group did not answer in time: it has no leader with a quorum, or this node cannot reach the
+ * leader. The request may still be executed.
  */
 public final class GroupUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -13,20 +13,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Ratis learns the members of a recovered group from the first entry of its log. A node that stops
- * between creating a group and having that entry would come back with no members, and never elect
- * anybody; so before recovery the members are written to where Ratis looks first.
+ * Writes a group's initial configuration to {@code raft-meta.conf}, where Ratis looks first at a
+ * start. Otherwise Ratis learns it from the first log entry. A node that stops after creating a
+ * group, but before it has that entry, would then restart with no voters and never elect a leader.
  */
 final class InitialPeers {
-    /** Ratis refuses -1 here; an index of the log would stand in the way of the entry itself. */
+    /** Ratis refuses -1 here, and a valid log index would conflict with the entry at that index. */
     private static final long BEFORE_EVERY_ENTRY = -2;
 
     private InitialPeers() {}
 
     /**
-     * Gives each group in the storage directory its members, if none were ever written there.
+     * Writes the initial configuration of each group in the storage directory that has none yet.
      *
-     * @param learns whether the node joined: then it is all that it knows of, and has no vote
+     * @param learns whether this node joined an existing cluster; {@code peers} then contains only
+     *     this node, which starts as a learner
      */
     static void write(Path storage, List<RaftPeer> peers, boolean learns) throws IOException {
         if (!Files.isDirectory(storage)) {
@@ -41,7 +42,7 @@ final class InitialPeers {
         }
     }
 
-    /** The same for the directory of one group. */
+    /** Writes the initial configuration of one group, unless it has one. */
     static void writeGroup(Path group, List<RaftPeer> peers, boolean learns) throws IOException {
         Path current = group.resolve("current");
         Path members = current.resolve("raft-meta.conf");
@@ -70,7 +71,7 @@ final class InitialPeers {
             try {
                 entry.writeTo(out);
             } catch (IOException e) {
-                out.abort(); // or closing would put an empty file in place
+                out.abort(); // otherwise close() would rename an empty file into place
                 throw e;
             }
         }

@@ -10,19 +10,21 @@ import io.nextval.server.state.Answer;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lets only a few commands that may be large wait for the log at a time, so that an entry, which is
- * bounded in its number of commands, is bounded in bytes as well. Any thread.
+ * Limits the number of large commands that wait for the log at a time. The number of commands in a
+ * log entry is limited, so this also limits the entry's size in bytes. Thread-safe.
  */
 final class LargeProposals {
-    /** At most some 28 kB each; with a thousand others of some 600 bytes they stay below 1 MB. */
+    /**
+     * Each has at most about 28 kB. With 1,000 other commands of 600 bytes they stay below 1 MB.
+     */
     static final int WAITING_MAX = 12;
 
-    /** What a command has at most that is neither large nor has a text of its own. */
+    /** The maximum size of a command that is not large and carries no key or chunk. */
     static final int USUAL_BYTES = 600;
 
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** How much of an entry a command takes at most, large ones aside. */
+    /** An upper bound on the bytes that a command takes in a log entry, unless it is large. */
     static int bytes(Command command) {
         Command plain = command instanceof CounterKeyCommand key ? key.command() : command;
         if (plain instanceof NumberForCommand number) {
@@ -34,7 +36,7 @@ final class LargeProposals {
         return USUAL_BYTES;
     }
 
-    /** Offers it to the proposer, or refuses it. */
+    /** Passes the proposal to the proposer, or refuses it if too many large ones are waiting. */
     void offer(Proposal proposal, Proposer proposer) {
         if (waiting.incrementAndGet() > WAITING_MAX) {
             waiting.decrementAndGet();

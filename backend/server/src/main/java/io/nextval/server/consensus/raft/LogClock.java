@@ -3,9 +3,10 @@ package io.nextval.server.consensus.raft;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The leader's idea of log time: where the replicated state stood when this node began to lead,
- * plus what its monotonic clock has counted since. Wall clocks are not asked, so that a jump of one
- * cannot expire anybody's tickets. Started by the apply thread, read by the proposer's thread.
+ * The leader's source of log time: the log time of the replicated state when this node became the
+ * leader, plus the time elapsed since on the monotonic clock. It ignores the wall clock, so that a
+ * clock jump cannot expire request ids. The apply thread starts it, and the proposer's thread reads
+ * it.
  */
 final class LogClock {
     private record Origin(long stateMillis, long nanos) {}

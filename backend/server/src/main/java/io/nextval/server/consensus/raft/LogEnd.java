@@ -11,25 +11,26 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How far a log goes at least: to an entry that is committed and on the log's disk, so that it
- * cannot have gone since, unless the disk was changed.
+ * A position in a log. As a lower bound for a replica's log, it names an entry that is committed
+ * and on that replica's disk, so the replica still has it unless its disk was changed.
  *
- * @param term of that entry, or an earlier one if it is not known
- * @param index of that entry
+ * @param term the entry's term, or an earlier term if that is not known
+ * @param index the entry's index
  */
 public record LogEnd(long term, long index) {
     /** Before every entry. */
     public static final LogEnd NONE = new LogEnd(0, -1);
 
     /**
-     * Whether a log with this last entry has the other one too. A later leader has all that was
-     * committed before its term, and entries of one term follow each other.
+     * Whether a log that ends with this entry also contains the other, committed one. A later
+     * leader has all entries that were committed before its term, and the entries of one term are
+     * consecutive.
      */
     public boolean reaches(LogEnd other) {
         return term >= other.term && index >= other.index;
     }
 
-    /** One that only a log reaches which reaches both. */
+    /** The smallest position that {@linkplain #reaches reaches} both this one and the other. */
     public LogEnd and(LogEnd other) {
         return new LogEnd(Math.max(term, other.term), Math.max(index, other.index));
     }
@@ -43,9 +44,9 @@ public record LogEnd(long term, long index) {
         }
         RaftLog log = division.getRaftLog();
         LogEnd end = of(log.getLastEntryTermIndex()).and(of(machine.getLastAppliedTermIndex()));
-        // The applied entry stands for a snapshot. A received one replaces the log before it is
-        // loaded, and only the commit index shows it until then. It has every committed entry up to
-        // there, whatever that entry's term.
+        // The last applied entry accounts for a snapshot. A received snapshot replaces the log
+        // before it is loaded, and until then only the commit index shows it. It contains every
+        // committed entry up to that index, whatever that entry's term.
         long committed = log.getLastCommittedIndex();
         return committed > end.index
                 ? new LogEnd(division.getInfo().getCurrentTerm(), committed)
@@ -53,9 +54,10 @@ public record LogEnd(long term, long index) {
     }
 
     /**
-     * What this node remembers of the others' logs, by their Ratis ids. Each says with its answers
-     * how far it has committed, which it does only up to what is on its disk, and the leader tells
-     * everybody. It knows a little more itself: which committed entries it got an answer for.
+     * Lower bounds for the logs of the other replicas, by peer id. Each follower reports its commit
+     * index in its replies, limited to what is on its disk, and the leader passes these on to all
+     * replicas. The leader itself also knows which committed entries each follower has
+     * acknowledged.
      */
     public static Map<String, LogEnd> others(GroupReplica replica) {
         Map<String, LogEnd> others = new TreeMap<>();
@@ -75,7 +77,7 @@ public record LogEnd(long term, long index) {
             if (leads && i > 0 && i < before.size() && id(before.get(i)).equals(id)) {
                 index = Math.max(index, Math.min(matches[i - 1], committed)); // in the same order
             }
-            if (index > 0) { // 0 is also said of a log in which nothing is committed
+            if (index > 0) { // a log without committed entries also reports 0
                 TermIndex entry = index > committed ? null : log.getTermIndex(index);
                 others.put(id, new LogEnd(entry == null ? 0 : entry.getTerm(), index));
             }

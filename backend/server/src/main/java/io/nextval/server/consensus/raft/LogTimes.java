@@ -5,8 +5,8 @@ import io.nextval.server.monitoring.instruments.DurationHistogram;
 import java.util.function.LongSupplier;
 
 /**
- * When the latest entries of one group's log were on this node's disk, and when a majority had
- * them. Ratis' threads tell, see {@link RatisTimers}; the thread that applies the log asks.
+ * Records when the latest entries of a group's log were fsynced on this node, and when they were
+ * committed. Ratis' threads write the times, see {@link RatisTimers}; the apply thread reads them.
  */
 final class LogTimes {
     private final DurationHistogram syncs;
@@ -16,7 +16,7 @@ final class LogTimes {
     private long syncing;
 
     /**
-     * @param syncs where the time is counted that it takes to force the log to the disk
+     * @param syncs receives the duration of each fsync of the log
      * @param lastCommitted the last entry that this node knows to be committed
      */
     LogTimes(DurationHistogram syncs, LongSupplier lastCommitted) {
@@ -24,29 +24,29 @@ final class LogTimes {
         this.lastCommitted = lastCommitted;
     }
 
-    /** The log is about to be forced to the disk up to this entry. The log's thread. */
+    /** Called by the log's worker thread before it fsyncs the log up to this entry. */
     void syncing(long entry) {
         syncing = entry;
     }
 
-    /** That is done; returns how long it took. The log's thread. */
+    /** Called by the log's worker thread after the fsync. Returns its duration in nanoseconds. */
     long synced(long fromNanos, long nowNanos) {
         syncs.add(nowNanos - fromNanos);
         onDisk.passed(syncing, nowNanos);
         return nowNanos - fromNanos;
     }
 
-    /** This node leads, and one more entry is committed. The leader's thread. */
+    /** Called by the leader's thread for each entry that it commits. */
     void committed(long nowNanos) {
         committed.passed(lastCommitted.getAsLong(), nowNanos);
     }
 
-    /** When the entry was on this node's disk, or {@code otherwise} if that is not known here. */
+    /** When the entry was fsynced on this node, or {@code otherwise} if that is not known. */
     long onDisk(long entry, long otherwise) {
         return onDisk.when(entry, otherwise);
     }
 
-    /** When a majority had the entry, or {@code otherwise} if that is not known here. */
+    /** When the entry was committed, or {@code otherwise} if that is not known. */
     long committed(long entry, long otherwise) {
         return committed.when(entry, otherwise);
     }

@@ -5,9 +5,9 @@ import io.nextval.server.state.view.KnownNode;
 import java.util.UUID;
 
 /**
- * How Ratis calls the nodes. One that was there when the cluster formed has its id; one that joined
- * has its id and the identity of its data directory, as in {@code n3~7c0e…}, so that a node which
- * lost its disk is never taken for the one that it replaces, whose votes and entries are gone.
+ * Maps node ids to Ratis' peer ids. A node that bootstrapped the cluster uses its node id. A node
+ * that joined later appends the incarnation of its data directory, as in {@code n3~7c0e…}. So a
+ * node that lost its disk, with its votes and log entries, is never mistaken for its former self.
  */
 public final class PeerIds {
     /** Not allowed in the id of a node. */
@@ -15,24 +15,24 @@ public final class PeerIds {
 
     private PeerIds() {}
 
-    /** The peer that a node is. */
+    /** The peer id of a node. */
     public static String of(KnownNode node) {
         return node.joined()
                 ? joined(node.record().id(), node.record().incarnation())
                 : node.record().id();
     }
 
-    /** The peer that a node is which joined with this data directory. */
+    /** The peer id of a node that joined with this data directory. */
     public static String joined(String id, UUID incarnation) {
         return id + INCARNATION + incarnation;
     }
 
-    /** Whether the node that a peer is came to a cluster that was there. */
+    /** Whether the peer joined an existing cluster, instead of bootstrapping it. */
     static boolean hasJoined(String peerId) {
         return peerId.indexOf(INCARNATION) >= 0;
     }
 
-    /** The id of the node that a peer is. */
+    /** The node id in a peer id. */
     public static String node(String peerId) {
         int end = peerId.indexOf(INCARNATION);
         return end < 0 ? peerId : peerId.substring(0, end);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The requests behind one log entry, on the node that proposed it, until the entry is settled. */
+/** The proposals in one log entry, kept on the proposing node until it reports their outcome. */
 final class PendingBatch {
     private final Proposer proposer;
     private final List<Proposal> proposals;
@@ -31,12 +31,12 @@ final class PendingBatch {
         return times;
     }
 
-    /** The entry is on its way into the log as part of this. */
+    /** Records the Ratis transaction that appends the entry to the log. */
     void begun(TransactionContext in) {
         transaction = in;
     }
 
-    /** The entry's place in the log; -1 if it is not known to have one. */
+    /** The entry's log index; -1 if it is not known to have one. */
     long index() {
         TransactionContext in = transaction;
         LogEntryProto entry = in == null ? null : in.getLogEntry();
@@ -55,7 +55,7 @@ final class PendingBatch {
         }
     }
 
-    /** The entry did not get into the log. */
+    /** Reports that the entry was not appended to the log. */
     void refused() {
         if (settle()) {
             proposer.settled();
@@ -63,7 +63,7 @@ final class PendingBatch {
         }
     }
 
-    /** The entry may be in the log, and this node will not learn what becomes of it. */
+    /** Reports that the entry may be in the log, but that this node will not learn its outcome. */
     void lost() {
         if (settle()) {
             proposer.settled();

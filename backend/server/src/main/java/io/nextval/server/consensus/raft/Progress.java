@@ -3,25 +3,25 @@ package io.nextval.server.consensus.raft;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * When the latest entries of a log passed one station, which they pass in order. One thread tells,
- * any other may ask.
+ * Records when the latest entries of a log completed one stage, such as fsync or commit. Entries
+ * complete a stage in order. One thread writes, and any number of threads may read.
  */
 final class Progress {
-    /** Far more than there are while an entry is under way. */
+    /** Far more records than are added while one entry is in flight. */
     private static final int KEPT = 16;
 
     private final AtomicLongArray entries = new AtomicLongArray(KEPT);
     private final AtomicLongArray nanos = new AtomicLongArray(KEPT);
     private int next;
 
-    /** All entries up to this one have passed now. */
+    /** Records that all entries up to this one have now completed the stage. */
     void passed(long entry, long nowNanos) {
         nanos.set(next, nowNanos);
         entries.set(next, entry);
         next = (next + 1) % KEPT;
     }
 
-    /** When this entry passed; {@code otherwise} if it has not, as far as is known here. */
+    /** When this entry completed the stage; {@code otherwise} if there is no record of that. */
     long when(long entry, long otherwise) {
         long first = Long.MAX_VALUE;
         long when = otherwise;

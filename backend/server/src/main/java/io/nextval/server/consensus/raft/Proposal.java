@@ -5,8 +5,9 @@ import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.state.Answer;
 
 /**
- * One command that waits for its place in the log. Exactly one of the outcomes is called, once,
- * from the apply thread or the proposer's thread; none of them may block.
+ * A command that waits to be appended to the log. Exactly one of the outcome methods is called,
+ * once: on the apply thread, the proposer's thread, or the thread that detects a refusal or
+ * failure. None of them may block.
  */
 public interface Proposal {
 
@@ -14,23 +15,25 @@ public interface Proposal {
     Command command();
 
     /**
-     * Called before {@link #applied} and {@link #unknown}: the command was in this entry of the
-     * log, which tells what it waited for.
+     * Called before {@link #applied} and {@link #unknown}, with the timings of the log entry that
+     * carried the command. They show what the command waited for.
      */
     default void inEntry(EntryTimes entry) {}
 
-    /** Its entry was committed and applied: this is the answer of the replicated state. */
+    /** The command was committed and applied, and this is the state machine's answer. */
     void applied(Answer answer);
 
-    /** The command did not get into the log: this node does not lead the group, or stopped to. */
+    /**
+     * The command was not appended to the log, because this node is not, or no longer, the leader.
+     */
     void notLeader();
 
     /**
-     * This node cannot say what became of the command. Its entry may be in the log, so that it may
-     * still be applied; only a retry with the same ticket tells.
+     * This node does not know the outcome. The command may be in the log, and may still be applied.
+     * Only a retry with the same request id reveals the outcome.
      */
     void unknown();
 
-    /** The command was refused before it got near the log, because too much is waiting already. */
+    /** The command was refused and is not in the log, because too many requests are waiting. */
     void overloaded();
 }

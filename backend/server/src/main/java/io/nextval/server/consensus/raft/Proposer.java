@@ -14,36 +14,40 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Turns the requests that wait for one group into log entries while this node leads the group.
+ * Batches the requests for one group into log entries, while this node is the group's leader.
  *
- * <p>{@link #offer} is called from any thread and never blocks; the thread of {@code turns} gathers
- * what has arrived and hands it to the log. It is the event loop of the Raft port, so that an entry
- * is on its way to the followers without another hand-over, and never one that serves clients: the
- * log may make it wait for a lock, or for room in a queue that holds many times {@link
+ * <p>{@link #offer} is thread-safe and never blocks. The executor {@code turns} collects the queued
+ * requests and appends them to the log. It is the event loop of the Raft port, so an entry goes to
+ * the followers without another thread switch. It must not be a loop that serves clients, because
+ * the log may block it: on a lock, or on a full queue, whose capacity is many times {@link
  * #IN_FLIGHT_MAX}.
  *
- * <p><b>Batching without a timer.</b> While fewer than {@link #IN_FLIGHT_MAX} entries are under
- * way, whatever waits goes out at once, so a lone request never waits for company. While that many
- * are under way, newcomers gather; the next completion sends them all as one entry. So the batch
- * size follows the load by itself: the slower the log, the fuller the entries.
+ * <p><b>Batching without a timer.</b> While fewer than {@link #IN_FLIGHT_MAX} entries are in
+ * flight, queued requests are sent at once, so a single request never waits for others. At that
+ * limit, new requests accumulate, and the next completion sends them as one entry. So the batch
+ * size adapts to the load: the slower the log, the larger the entries.
  *
  * <p><b>Order.</b> The queue is first in, first out, one thread drains it and one thread applies
- * the log, so requests of one connection are applied in the order they arrived. Strict order needs
- * no more: values are assigned at apply, and an answer leaves only after that.
+ * the log, so the requests of one connection are applied in order of arrival. That is enough for
+ * linearizability: values are assigned when the entry is applied, and only then is an answer sent.
  *
- * <p><b>Who completes a proposal.</b> The entry's {@link PendingBatch} answers once: either it was
- * applied here, or Ratis said that it cannot tell. {@link PendingBatch#settle} decides the race.
+ * <p><b>Completion.</b> An entry's {@link PendingBatch} reports one outcome: either this node has
+ * applied the entry, or Ratis has failed the request. {@link PendingBatch#settle} decides the race.
  */
 final class Proposer implements AutoCloseable {
     /**
-     * Entries under way at once; 1, 2 and 4 measured alike at full load, 2 is better at low load.
+     * The maximum number of entries in flight. At full load, 1, 2 and 4 performed alike; at low
+     * load, 2 is better.
      */
     static final int IN_FLIGHT_MAX = Integer.getInteger("nextval.raft.inFlight", 2);
 
-    /** Requests that may wait; beyond it they are refused, which is safe to retry. */
+    /** The maximum number of queued requests. Further ones are refused, and are safe to retry. */
     static final int WAITING_MAX = ServerLimits.REQUESTS_PER_GROUP.asInt();
 
-    /** Commands of an entry, which has 1 MB: some 300 bytes each, or fewer that are longer. */
+    /**
+     * The maximum number of commands in an entry, which is limited to 1 MB. A typical command has
+     * about 300 bytes; an entry with longer ones holds fewer.
+     */
     private static final int BATCH_COMMANDS_MAX = 1_024;
 
     private static final int BATCH_BYTES_MAX = BATCH_COMMANDS_MAX * LargeProposals.USUAL_BYTES;
@@ -70,25 +74,25 @@ final class Proposer implements AutoCloseable {
     private volatile boolean stamps;
     private volatile long busyUntilNanos = System.nanoTime();
 
-    /** {@code turns} runs one task after the other, like an event loop. */
+    /** {@code turns} must run its tasks one at a time, like an event loop. */
     Proposer(Executor turns, Log log) {
         this.turns = turns;
         this.log = log;
     }
 
-    /** Starts to serve: called once the state has applied everything of earlier terms. */
+    /** Starts accepting requests. Called once all entries of earlier terms are applied. */
     void lead(long stateTimeMillis) {
         clock.start(stateTimeMillis);
         leading = true;
         wake();
     }
 
-    /** All nodes read the wall-clock time in an entry, so every entry has it from now on. */
+    /** Writes the wall-clock time into every entry from now on. All nodes must support that. */
     void stamp() {
         stamps = true;
     }
 
-    /** Stops to serve; whatever waits is told so. */
+    /** Stops accepting requests, and refuses the queued ones. */
     void follow() {
         leading = false;
         wake();
@@ -107,12 +111,12 @@ final class Proposer implements AutoCloseable {
         return waitingCount.get();
     }
 
-    /** Where log time stands by this node's clock; only a node that has led knows. */
+    /** The log time by this node's clock; meaningful only on a current or former leader. */
     long logTimeMillis() {
         return clock.millis();
     }
 
-    /** Takes a request, or refuses it on the spot. Never blocks. */
+    /** Queues a request, or refuses it at once. Never blocks. */
     void offer(Proposal proposal) {
         if (!leading || closed) {
             proposal.notLeader();
@@ -125,7 +129,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** A batch was settled: there is room for the next. */
+    /** Called when a batch has its outcome, so that the next entry can be sent. */
     void settled() {
         inFlight.decrementAndGet();
         wake();
@@ -143,7 +147,9 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** The flag is down before the first look, so what comes later has a turn of its own. */
+    /**
+     * Clears the flag before it checks the queue, so that a later request schedules another turn.
+     */
     private void turn() {
         scheduled.set(false);
         while (workToDo()) {

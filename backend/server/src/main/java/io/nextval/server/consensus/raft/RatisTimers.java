@@ -18,12 +18,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What Ratis counts and times in this process. Of all that, only when entries are on the disk and
- * when they are committed is kept, for {@link LogTimes}. Ratis finds this class as a service, and
- * calls it from all its threads, many times for each entry.
+ * The metrics registry for Ratis in this process. It records only when entries are fsynced and
+ * committed, for {@link LogTimes}, and discards all other metrics. Ratis loads this class as a
+ * service, and calls it from all its threads, many times per entry.
  */
 public final class RatisTimers extends MetricRegistries {
-    /** Ratis' names of the registry of a log, and of a timer and a counter in it. */
+    /** Ratis' names for a log's metrics registry, and for a timer and a counter in it. */
     private static final String LOG = "log_worker";
 
     private static final String SYNC = "syncTime";
@@ -32,10 +32,10 @@ public final class RatisTimers extends MetricRegistries {
     private static final Timekeeper IGNORED = () -> UNTIMED;
     private static final LongCounter UNCOUNTED = new Counter(() -> {});
 
-    /** By the member's name, which begins with the node's, as a process may have several. */
+    /** By Ratis' id of the replica, which includes the peer id: a process may run several nodes. */
     private static final Map<String, LogTimes> LOGS = new ConcurrentHashMap<>();
 
-    /** Has the log of this member timed from here on. */
+    /** Starts recording the timings of this replica's log. */
     static void watch(RaftGroupMemberId member, LogTimes log) {
         LOGS.put(member.toString(), log);
     }
@@ -44,7 +44,7 @@ public final class RatisTimers extends MetricRegistries {
         LOGS.remove(member.toString(), log);
     }
 
-    /** Tells of each increment, and counts nothing. */
+    /** Runs a callback on each increment, and keeps no count. */
     private record Counter(Runnable told) implements LongCounter {
         @Override
         public void inc(long n) {

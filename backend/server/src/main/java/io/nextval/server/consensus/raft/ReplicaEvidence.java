@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one replica can show, so that it can be compared with the other replicas of its group.
+ * The data by which the consistency check compares a replica with the others of its group.
  *
  * @param applied the index of the last applied entry
  * @param digests the latest hashes of its state, by log index

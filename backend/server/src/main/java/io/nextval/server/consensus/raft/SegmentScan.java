@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The intact entries at the start of a log segment. It tells a torn write, which may be discarded,
- * from corruption, which may not.
+ * The intact entries at the start of a log segment. The scan distinguishes a torn write, which may
+ * be discarded, from corruption, which may not.
  *
  * <pre>
  *   file  := "RaftLog1" | entry… | zeros

@@ -34,15 +34,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * The snapshot files of one group. A snapshot counts once its file, its checksum file and their
- * directory are on the disk; only then may the log before it go.
+ * The snapshot files of one group. A snapshot is valid once its file, its checksum file and their
+ * directory are fsynced. Only then may the log before it be purged.
  *
- * <p>The checksum is there before the snapshot: if the process is killed between the two, Ratis
- * removes a checksum without a snapshot, while a snapshot without a checksum could be a damaged
- * directory, and the node would refuse to start.
+ * <p>The checksum file is put in place before the snapshot, in case the process is killed between
+ * the two. Ratis removes a checksum without a snapshot. A snapshot without a checksum could
+ * indicate a damaged directory, and the node would refuse to start.
  */
 final class SnapshotFiles extends SimpleStateMachineStorage {
-    /** Larger snapshots never come into the heap as a whole. */
+    /** A larger snapshot is memory-mapped instead of being read into the heap. */
     private static final long READ_BYTES_MAX = 16 << 20;
 
     private final ReentrantLock changing = new ReentrantLock();
@@ -81,7 +81,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         return Objects.requireNonNull(log, "not opened");
     }
 
-    /** What a transfer that was broken off, or a process that was killed, has begun and left. */
+    /** Deletes the temporary files of an interrupted snapshot transfer or a killed process. */
     private static void removeLeftovers(Path directory, String names) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, names)) {
             for (Path file : files) {
@@ -95,7 +95,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     /**
      * Writes the snapshot of the state after {@code at}; durable when this returns.
      *
-     * @return how many bytes it has
+     * @return the snapshot's size in bytes
      */
     long write(SnapshotWriter snapshot, TermIndex at) throws IOException {
         File file = getSnapshotFile(at.getTerm(), at.getIndex());
@@ -133,9 +133,9 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     }
 
     /**
-     * The newest that was loaded or written; null before the first. Ratis would search the
-     * directory until then, for each request of a leader, and fail if the first one is written
-     * meanwhile.
+     * The newest snapshot that was loaded or written; null before the first. Until then, Ratis' own
+     * method would search the directory for each request from a leader, and would fail if the first
+     * snapshot were written during the search.
      */
     @Override
     public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
@@ -143,8 +143,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     }
 
     /**
-     * Called by Ratis on the apply thread too, which must not wait: while a checksum is there whose
-     * snapshot is still to come, nothing is removed until the next call.
+     * Ratis also calls this on the apply thread, which must not wait. So while {@link #write} has
+     * saved a checksum but not yet renamed its snapshot, the cleanup is left to the next call.
      */
     @Override
     public void cleanupOldSnapshots(SnapshotRetentionPolicy kept) throws IOException {
@@ -161,8 +161,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     record Loaded(GroupState state, TermIndex at) {}
 
     /**
-     * The newest snapshot in a directory, of those with a checksum if there are any; null if there
-     * is none. Ratis' own search takes a directory that it cannot read for an empty one.
+     * The newest snapshot in a directory, preferring those with a checksum; null if there is none.
+     * Ratis' own search treats an unreadable directory as empty.
      */
     static @Nullable SingleFileSnapshotInfo newest(Path directory) throws IOException {
         SingleFileSnapshotInfo newest = null;
@@ -242,7 +242,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         return new Loaded(GroupState.restore(snapshot), info.getTermIndex());
     }
 
-    /** A large file is looked at where it is: the state that comes of it needs the memory. */
+    /** Memory-maps a large file, because the state that is restored from it needs the heap. */
     private static ByteBuffer contents(Path file) throws IOException {
         if (Files.size(file) <= READ_BYTES_MAX) {
             return ByteBuffer.wrap(Files.readAllBytes(file));
@@ -253,8 +253,8 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
     }
 
     /**
-     * Makes what Ratis received from the leader durable; to be called before Ratis moves it to its
-     * place, for then it removes the log that the snapshot replaces.
+     * Makes a snapshot that was received from the leader durable. Must be called before Ratis moves
+     * it into place, because Ratis then deletes the log that the snapshot replaces.
      */
     void forceReceived() throws IOException {
         Path directory = Objects.requireNonNull(received, "not opened");
@@ -268,7 +268,7 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         }
     }
 
-    /** Makes it durable that the received snapshot is in its place. */
+    /** Makes the rename durable by which Ratis moved the received snapshot into place. */
     void forceInstalled() throws IOException {
         Fsync.parentOf(Objects.requireNonNull(installed, "not opened"));
     }

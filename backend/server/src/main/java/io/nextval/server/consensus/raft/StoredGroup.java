@@ -27,11 +27,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * A group in the storage of a node that does not run. What is there is only read; a new group
- * begins with a state that is given. The caller's thread.
+ * A group in the data directory of a stopped node. This class reads an existing group without
+ * changing it, or creates a new group from a given state. Its methods block the calling thread.
  */
 public final class StoredGroup {
-    /** Where the log of a new group begins: behind the state that it was given. */
+    /** The position of a new group's initial snapshot. The group's log begins after it. */
     private static final TermIndex BEGIN = TermIndex.valueOf(1, 1);
 
     private final int group;
@@ -49,8 +49,7 @@ public final class StoredGroup {
     }
 
     /**
-     * Reads what the group's log says: the state of the newest snapshot, then each entry behind it,
-     * whether it was committed or not.
+     * Reads the state in the newest snapshot, and then each log entry after it, committed or not.
      *
      * @return the last entry, committed or not
      * @throws IOException if a file cannot be read, is damaged, or is missing
@@ -83,12 +82,14 @@ public final class StoredGroup {
                 entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
     }
 
-    /** Whether the group exists, and has its term, its log and the snapshot before that. */
+    /**
+     * Whether the group exists, with its term, its log, and the snapshot that the log continues.
+     */
     public boolean whole() throws IOException {
         return new GroupDirectory(directory).whole();
     }
 
-    /** Whether there are entries behind the snapshot; a node that was sent one may have none. */
+    /** Whether the group has log segments. A node that has received a snapshot may have none. */
     public boolean hasLog() throws IOException {
         return !new GroupDirectory(directory).log().files().isEmpty();
     }
@@ -124,8 +125,8 @@ public final class StoredGroup {
     }
 
     /**
-     * Creates the group with one member, whose log goes on from the state. The caller makes the
-     * directory durable.
+     * Creates the group with one voter, and with this state as its initial snapshot. The caller
+     * makes the directory durable.
      */
     public void create(String node, HostPort address, GroupState state) throws IOException {
         try (RaftStorage created =

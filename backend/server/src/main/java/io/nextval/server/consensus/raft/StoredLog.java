@@ -28,9 +28,9 @@ import java.util.regex.Pattern;
 /**
  * The log segments of a stopped group, sorted into those that continue its snapshot and those that
  * a crash left behind. A starting node repairs the directory accordingly, and {@code nextval
- * recover} reads the same segments without changing them. The caller's thread.
+ * recover} reads the same segments without changing them. Not thread-safe; blocks.
  *
- * <p><b>Why the others may go.</b> A segment is obsolete only if it is empty or the snapshot covers
+ * <p><b>Why deleting is safe.</b> A segment is obsolete only if it is empty or the snapshot covers
  * all its entries. That is the case before a gap, which an interrupted purge leaves, and in a log
  * that does not reach the snapshot, which an interrupted snapshot installation leaves. Ratis could
  * not open the former and could not append to the latter. Any subset of the repairs leaves a
@@ -41,12 +41,13 @@ final class StoredLog {
     private static final Pattern NAME = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
     private static final long OPEN = Long.MAX_VALUE;
 
-    /** More than any entry has. */
+    /** Larger than any log entry. */
     private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf("4MB");
 
     /**
      * @param namedLast the last index according to the file's name, or {@link #OPEN}
-     * @param scan null for a closed segment that was taken at its name; Ratis verifies it
+     * @param scan null for a closed segment whose name was trusted without a scan; Ratis verifies
+     *     it
      */
     private record Segment(Path file, long first, long namedLast, @Nullable SegmentScan scan) {
         long last() {
@@ -212,7 +213,7 @@ final class StoredLog {
             read(segment, segment.file, entries);
             return;
         }
-        Path copy = Files.createTempFile("nextval-log-", ".tmp"); // for its owner only
+        Path copy = Files.createTempFile("nextval-log-", ".tmp"); // readable only by its owner
         try {
             byte[] log = Files.readAllBytes(segment.file);
             read(segment, Files.write(copy, Arrays.copyOf(log, segment.scan.bytes())), entries);

@@ -82,7 +82,7 @@ final class UnsyncedTail {
         }
     }
 
-    /** Does it for all groups of a node that starts. */
+    /** Rewrites the files of all groups of a starting node. */
     static void rewriteAll(Path directory, List<GroupReplica> replicas) {
         try {
             for (GroupReplica replica : replicas) {

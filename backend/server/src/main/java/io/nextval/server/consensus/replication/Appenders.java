@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a leader's appenders, one for each follower. Any thread.
+ * Creates a leader's appenders, one for each follower. Thread-safe.
  *
  * <p>Ratis asks for them just before a new leader's first entry, while it holds the replica's
  * monitor. That is when a joint configuration which an earlier release left in the log is made safe
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * half, but Ratis would keep sending to the node, and could not add it again.
  */
 final class Appenders {
-    /** For each leader, the nodes that will be asked for twice. Guarded by this. */
+    /** For each leader, the nodes for which Ratis will request two appenders. Guarded by this. */
     private final Map<LeaderState, Set<RaftPeerId>> inBothRoles = new WeakHashMap<>();
 
     synchronized LogAppender create(

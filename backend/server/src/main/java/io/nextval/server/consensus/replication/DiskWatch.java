@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Detects that this node's disk is slow, hangs or fails. Any thread; no method blocks.
+ * Detects that this node's disk is slow, hangs or fails. Thread-safe and non-blocking.
  *
  * <p><b>The probe.</b> Ratis calls fsync in several places that cannot be observed from outside, so
  * this class times an fsync of its own, on a small file next to the logs. It probes when a log has
@@ -66,10 +66,10 @@ public final class DiskWatch {
     /** Stays open, so that a lack of file descriptors is not taken for a disk failure. */
     private volatile @Nullable FileChannel probeFile;
 
-    /** Age of the running probe; 0 once its outcome was counted. {@link #tick} only. */
+    /** Age of the running probe; 0 once its outcome was counted. Used only by {@link #tick}. */
     private int probeTicks;
 
-    /** Ticks since the disk was last seen to work. {@link #tick} only. */
+    /** Ticks since the disk was last seen to work. Used only by {@link #tick}. */
     private int idleTicks;
 
     /**
@@ -137,7 +137,7 @@ public final class DiskWatch {
                         cause));
     }
 
-    /** Withdraws the node from Raft for good, and stops it. */
+    /** Withdraws the node from Raft permanently, and stops it. */
     void fail(StartupException reason) {
         failed = true;
         fatal.accept(reason);

@@ -21,7 +21,7 @@ import java.nio.file.StandardOpenOption;
 final class DurableVotes {
     private DurableVotes() {}
 
-    /** Must be called before the vote that was just given to this request is known elsewhere. */
+    /** Must be called after a vote for this request, before any other node learns of the vote. */
     static void force(RaftServer server, RequestVoteRequestProto request, DiskWatch disk)
             throws IOException {
         if (request.getPreVote()) {

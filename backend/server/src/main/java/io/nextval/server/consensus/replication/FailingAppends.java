@@ -3,9 +3,9 @@ package io.nextval.server.consensus.replication;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a permanent failure of a follower's appends from a passing one. Ratis stays up when it
- * rejects every entry, so the node would look alive and never catch up. One for each group; any
- * thread.
+ * Distinguishes a permanent failure of a follower's appends from a transient one. Ratis keeps
+ * running when it rejects every entry, so the node would look alive and never catch up. One
+ * instance per group; thread-safe.
  */
 final class FailingAppends {
     static final long SECONDS_MAX = 10;
@@ -27,7 +27,7 @@ final class FailingAppends {
         }
     }
 
-    /** Counts a failure, and returns whether appends have done nothing but fail for too long. */
+    /** Counts a failure, and returns whether every append has failed for too long. */
     synchronized boolean failed(long nowNanos) {
         int before = nowNanos - lastNanos > GAP_NANOS_MAX ? 0 : failures;
         if (before == 0) {

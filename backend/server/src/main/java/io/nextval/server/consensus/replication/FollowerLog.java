@@ -108,7 +108,8 @@ final class FollowerLog {
     }
 
     /**
-     * Ratis has forgotten the configurations from the request's first entry on, if it accepted it.
+     * If Ratis has accepted the request, it has forgotten all configurations from the request's
+     * first index on. This registers them again.
      */
     private static void restoreConfiguration(
             RaftServer.Division member, AppendEntriesRequestProto request, long indexBefore)

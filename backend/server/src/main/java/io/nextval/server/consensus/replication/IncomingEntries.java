@@ -30,37 +30,42 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Hands what leaders send to this node's groups, and answers that entries are there once they are
- * on the disk. The event loop of the Raft port only.
+ * Passes the AppendEntries requests of leaders to this node's groups, and acknowledges entries once
+ * they are fsynced. Confined to the event loop of the Raft port, except for the methods marked as
+ * thread-safe.
  *
- * <p><b>Why an answer waits for what came before.</b> A leader that got no answer sends its entries
- * again. Ratis' follower then finds them in its memory and says at once that it has them, though
- * the disk that the first answer waits for may stand still; the leader would count a copy that a
- * loss of power takes away. So a yes to entries waits until all that came for their group before,
- * over whatever connection, is on the disk. The log's flush index does not say that alone: until a
- * part of the log that a new leader replaces is cut off, it counts that part. A heartbeat's answer
- * says nothing about entries, so it does not wait.
+ * <p><b>Why an acknowledgement waits for earlier requests.</b> A leader that gets no reply resends
+ * its entries. Ratis' follower finds them in memory and acknowledges them at once, although their
+ * first write may still be waiting for a stalled disk. The leader would then count a copy that a
+ * power loss can destroy. So an acknowledgement waits until all earlier entries of the group, from
+ * any connection, are on disk. The log's flush index alone does not prove that: it still covers the
+ * entries that a new leader replaces, until they are truncated. The reply to a heartbeat
+ * acknowledges no entries, so it does not wait.
  *
- * <p><b>Faults.</b> When an entry cannot be written, Ratis writes none to that log any more and
- * tells the state machine first, which stops the node; no yes follows ({@link #logFailed}). Any
- * other failure, as of a new term that found no room on the disk, ends with its request: the leader
- * sends the entries again. If all of them keep failing, the node stops ({@link FailingAppends}).
- * While the disk is stalled, every request is refused, so that nothing piles up here and the leader
- * counts this node as down.
+ * <p><b>Failures.</b> If an entry cannot be written, Ratis writes nothing more to that log. It
+ * first notifies the state machine, which stops the node, and no acknowledgement follows ({@link
+ * #logFailed}). Any other failure, such as a full disk while a new term is stored, fails only its
+ * request, and the leader resends the entries. If all requests keep failing, the node stops ({@link
+ * FailingAppends}). While the disk is stalled, every request is refused, so that no backlog builds
+ * up and the leader treats this node as down.
  *
- * <p><b>Threads.</b> A follower takes entries of its leader on the event loop, without a hand-over.
- * A request that may wait, and those for the same group that come meanwhile, are handed over by
- * another thread, in their order. There are three kinds. A vote or a snapshot may hold the group's
- * lock during an fsync. A new term is made durable first, and a member that stands for election
- * waits for the end of that, for which it may need answers that come over this very loop. And while
- * a follower catches up, Ratis' queue to the disk fills, which has room for 4,096 entries and makes
- * whoever brings more wait.
+ * <p><b>Threads.</b> A follower normally appends its leader's entries on the event loop, without a
+ * thread switch. A request that may block goes to another thread, and later requests for the same
+ * group follow it in order. A request may block in three cases:
+ *
+ * <ul>
+ *   <li>A vote or a snapshot may hold the replica's monitor during an fsync.
+ *   <li>A new term must be made durable first. A candidate must also wait for its election to end,
+ *       which may need replies that arrive on this event loop.
+ *   <li>While a follower catches up, Ratis' write queue of 4,096 entries fills up, and blocks the
+ *       thread that adds more.
+ * </ul>
  */
 public final class IncomingEntries {
     private static final CompletableFuture<AppendEntriesReplyProto> NOTHING =
             CompletableFuture.completedFuture(AppendEntriesReplyProto.getDefaultInstance());
 
-    /** So many entries may be on their way to the disk before others are brought by a thread. */
+    /** If more entries than this would be waiting for the disk, a request leaves the event loop. */
     private static final int UNWRITTEN_MAX = 1_024;
 
     /** A leader retries as soon as a request has failed, so a refusal is held back this long. */
@@ -76,17 +81,18 @@ public final class IncomingEntries {
     private final Map<RaftGroupId, Intake> intakes = new HashMap<>();
 
     /**
-     * The groups that Ratis takes entries for. While it starts or closes one it refuses them as
-     * well, and logs an error for each.
+     * The groups that accept entries. Ratis also refuses entries while it starts or closes a group,
+     * but logs an error for each request.
      */
     private final Set<RaftGroupId> ready = ConcurrentHashMap.newKeySet();
 
-    /** The groups whose log cannot be written until the node was started again. */
+    /** The groups whose log cannot be written until the node restarts. */
     private final Set<RaftGroupId> broken = ConcurrentHashMap.newKeySet();
 
     /**
-     * @param waiting runs what may wait for an election; one thread for each group must be free
-     * @param leaders told of each request
+     * @param waiting runs requests that may block, for example until an election ends; must have a
+     *     free thread for each group
+     * @param leaders is notified of each request
      */
     public IncomingEntries(
             RaftServer server,
@@ -103,27 +109,27 @@ public final class IncomingEntries {
         this.witness = witness;
     }
 
-    /** Whether a group takes entries; any thread. */
+    /** Whether a group accepts entries. Thread-safe. */
     boolean ready(RaftGroupId group) {
         return ready.contains(group);
     }
 
-    /** Lets a group take entries from here on; any thread. */
+    /** Makes a group accept entries from now on. Thread-safe. */
     void begin(RaftGroupId group) {
         ready.add(group);
     }
 
-    /** No group takes entries any more; any thread. */
+    /** Makes all groups refuse entries from now on. Thread-safe. */
     void end() {
         ready.clear();
     }
 
-    /** An entry could not be written; told before its request fails. Any thread. */
+    /** Records that an entry could not be written. Called before its request fails; thread-safe. */
     void logFailed(RaftGroupId group) {
         broken.add(group);
     }
 
-    /** Hands over a request, with entries or without. */
+    /** Handles a request with entries, or a heartbeat. */
     CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
         try {
             RaftGroupId group =
@@ -150,9 +156,10 @@ public final class IncomingEntries {
     }
 
     /**
-     * Another thread is about to handle a call that may hold the group's lock during an fsync.
+     * Records that another thread is about to handle a call that may hold the replica's monitor
+     * during an fsync.
      *
-     * @return to be run when the call has ended, on any thread
+     * @return an action to run when the call has ended; it is thread-safe
      */
     Runnable expectLock(RaftRpcRequestProto call) {
         Intake intake =
@@ -160,7 +167,7 @@ public final class IncomingEntries {
                         ? intakes.get(RaftGroupId.valueOf(call.getRaftGroupId().getId()))
                         : null;
         if (intake == null) {
-            return () -> {}; // a group's first request is never taken on the event loop
+            return () -> {}; // a group's first request never runs on the event loop
         }
         intake.lockHolders.incrementAndGet();
         return intake.lockHolders::decrementAndGet;
@@ -178,21 +185,23 @@ public final class IncomingEntries {
         }
     }
 
-    /** The requests that came for one group. */
+    /** The state of one group's incoming requests. */
     private final class Intake {
-        /** Done when Ratis has the last request. */
+        /** Completes when the latest request has been passed to Ratis. */
         private CompletableFuture<?> handedOver = NOTHING;
 
-        /** Done when all entries until now are on the disk, or failed with their request. */
+        /**
+         * Completes when all entries received so far are on disk, or their requests have failed.
+         */
         private CompletableFuture<?> written = NOTHING;
 
-        /** Entries on their way to the disk. */
+        /** The number of entries that are waiting for the disk. */
         private final AtomicInteger unwritten = new AtomicInteger();
 
         /** Ratis' answers to the latest requests with entries, oldest first. */
         private final Deque<CompletableFuture<?>> unanswered = new ArrayDeque<>();
 
-        /** Calls on other threads that may hold the group's lock. */
+        /** The number of calls on other threads that may hold the replica's monitor. */
         private final AtomicInteger lockHolders = new AtomicInteger();
 
         /** The latest term that is known to survive a power loss. */
@@ -204,14 +213,14 @@ public final class IncomingEntries {
         CompletableFuture<AppendEntriesReplyProto> take(
                 RaftServer.Division member, AppendEntriesRequestProto request) {
             int entries = request.getEntriesCount();
-            boolean waitsForNobody =
+            boolean cannotBlock =
                     handedOver.isDone()
                             && lockHolders.get() == 0
                             && durableTerm == request.getLeaderTerm()
                             && follows(member, request)
                             && (entries == 0 || unwritten.get() + entries <= UNWRITTEN_MAX);
             CompletableFuture<AppendEntriesReplyProto> atOnce =
-                    waitsForNobody ? handOverIfFollowing(member, request) : null;
+                    cannotBlock ? handOverIfFollowing(member, request) : null;
             CompletableFuture<CompletableFuture<AppendEntriesReplyProto>> handing =
                     atOnce != null
                             ? CompletableFuture.completedFuture(atOnce)
@@ -242,7 +251,7 @@ public final class IncomingEntries {
                     .exceptionallyCompose(failure -> failed(member, request, failure));
         }
 
-        /** Hands over a request of any term. Blocks. */
+        /** Passes a request of any term to Ratis. Blocks. */
         private CompletableFuture<AppendEntriesReplyProto> handOverDurably(
                 RaftServer.Division member, AppendEntriesRequestProto request) {
             try {
@@ -333,7 +342,10 @@ public final class IncomingEntries {
         }
     }
 
-    /** Ratis says that entries are committed here of which some may still be being written. */
+    /**
+     * Limits the reply's commit index to the flush index. Ratis may report entries as committed
+     * that this node is still writing.
+     */
     private static AppendEntriesReplyProto onDisk(
             RaftServer.Division member, AppendEntriesReplyProto reply) {
         long flushed = member.getRaftLog().getFlushIndex();
@@ -342,7 +354,10 @@ public final class IncomingEntries {
                 : reply.toBuilder().setFollowerCommit(flushed).build();
     }
 
-    /** After a part of the log was cut off, Ratis says too early that what follows is written. */
+    /**
+     * Fails an acknowledgement unless its entries are on disk. After a truncation, Ratis reports
+     * the following entries as written too early.
+     */
     private AppendEntriesReplyProto checked(
             RaftServer.Division member, AppendEntriesReplyProto reply) {
         if (broken.contains(member.getMemberId().getGroupId())) {

@@ -46,9 +46,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Hands a peer's calls to Ratis and sends what it answers. Entries go in on the event loop, in the
- * order they came, and are answered once they are on the disk; what writes files or waits goes to
- * other threads. While the disk is stalled, all calls that need it are refused.
+ * Passes a peer's requests to Ratis, and sends the replies. Log entries are accepted on the event
+ * loop, in order of arrival, and acknowledged once they are on disk. Requests that write files or
+ * may block run on other threads. While the disk is stalled, all requests that need it are refused.
  */
 public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRequestHandler.class);
@@ -196,7 +196,10 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         }
     }
 
-    /** A member that lacks a snapshot gets no entries and no heartbeats, only its chunks. */
+    /**
+     * A snapshot chunk counts as contact with the leader, because a follower that needs a snapshot
+     * receives neither entries nor heartbeats.
+     */
     private void heard(InstallSnapshotRequestProto request) {
         RaftRpcRequestProto from = request.getServerRequest();
         if (LeaderExitDetector.hasIds(from)) {
@@ -207,7 +210,10 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         }
     }
 
-    /** Entries that come too early are refused when they may come, so that they stay in order. */
+    /**
+     * Entries that arrive before their sender is admitted ({@link PeerPort#heard}) are refused once
+     * it is. Appending them then could reorder them with later requests.
+     */
     private CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto request) {
         CompletableFuture<Void> heard = port.heard(request.getServerRequest().getRequestorId());
         return heard.isDone()
@@ -248,7 +254,7 @@ public final class PeerRequestHandler extends SimpleChannelInboundHandler<ByteBu
         throw new CompletionException(cause);
     }
 
-    /** Runs a call for which Ratis may fsync while it holds the group's lock. */
+    /** Runs a call for which Ratis may fsync while it holds the replica's monitor. */
     private void runWriting(
             ChannelHandlerContext context,
             PeerCall call,

@@ -17,14 +17,14 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
-/** Makes both ends of the transport for Ratis. */
+/** Creates the server and client sides of the transport for Ratis. */
 final class PeerRpcFactory implements ServerFactory, ClientFactory {
     private final Appenders appenders = new Appenders();
     private final PeerRpcType type;
     private final ServerTls tls;
     private final @Nullable PeerPort port;
 
-    /** Makes a factory with the port of a server; a client has none. */
+    /** Creates a factory. The port is null for a client. */
     PeerRpcFactory(PeerRpcType type, ServerTls tls, @Nullable PeerPort port) {
         this.type = type;
         this.tls = tls;

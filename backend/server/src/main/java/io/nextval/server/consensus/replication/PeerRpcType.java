@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-/** The transport as Ratis' properties name it; made by Ratis. */
+/**
+ * The RPC type under which Ratis loads this transport. Its static methods give access to the
+ * transport of a server.
+ */
 public final class PeerRpcType implements RpcType {
     private static final String PORT = "nextval.transport.port";
     private static final String TLS = "nextval.transport.tls";
@@ -24,14 +27,16 @@ public final class PeerRpcType implements RpcType {
     /** Called by Ratis, by reflection. */
     public PeerRpcType() {}
 
-    /** What is given to Ratis beside the properties, for a server at this port. */
+    /**
+     * The parameters that Ratis needs, in addition to its properties, for a server on this port.
+     */
     public static Parameters parameters(ServerTls tls, PeerPort port) {
         Parameters parameters = parameters(tls);
         parameters.put(PORT, port, PeerPort.class);
         return parameters;
     }
 
-    /** What is given to Ratis beside the properties, for a client. */
+    /** The parameters that Ratis needs, in addition to its properties, for a client. */
     public static Parameters parameters(ServerTls tls) {
         Parameters parameters = new Parameters();
         parameters.put(TLS, tls, ServerTls.class);
@@ -48,12 +53,12 @@ public final class PeerRpcType implements RpcType {
         return ((PeerService) server.getServerRpc()).disk();
     }
 
-    /** Lets a group of a server take entries, once it has started. */
+    /** Makes a server accept entries for a group. Call it once the group has started. */
     public static void takeEntries(RaftServer server, RaftGroupId group) {
         ((PeerService) server.getServerRpc()).opened(group);
     }
 
-    /** Has a server confirm no entries of a group any more, whose log cannot be written. */
+    /** Stops a server from acknowledging entries of a group whose log cannot be written. */
     public static void logFailed(RaftServer server, RaftGroupId group) {
         ((PeerService) server.getServerRpc()).entries().logFailed(group);
     }
@@ -69,14 +74,14 @@ public final class PeerRpcType implements RpcType {
     }
 
     /**
-     * Whether the leader that a group of a server has heard of last is still connected to it, as
-     * far as the server has noticed.
+     * Whether a group's most recent leader is still connected to this server, as far as the server
+     * has noticed.
      */
     public static boolean leaderConnected(RaftServer server, RaftGroupId group) {
         return ((PeerService) server.getServerRpc()).connected(group);
     }
 
-    /** The time since a member last received a message from a leader of its group. */
+    /** The time since a replica last received a message from a leader of its group. */
     public static long leaderSilenceMillis(RaftServer.Division member) {
         return ((PeerService) member.getRaftServer().getServerRpc())
                 .leaderSilenceMillis(member.getMemberId().getGroupId());
@@ -89,12 +94,12 @@ public final class PeerRpcType implements RpcType {
                 .matchIndex(leader.getMemberId().getGroupId(), follower);
     }
 
-    /** Tells a server where a peer is found, whatever the groups say of that. */
+    /** Sets a peer's address, which overrides any address in the groups' configurations. */
     public static void find(RaftServer server, RaftPeer peer) {
         ((PeerService) server.getServerRpc()).find(peer);
     }
 
-    /** Has a server refuse all entries, before it closes. */
+    /** Makes a server refuse all entries. Call it before the server closes. */
     public static void refuseEntries(RaftServer server) {
         ((PeerService) server.getServerRpc()).entries().end();
     }

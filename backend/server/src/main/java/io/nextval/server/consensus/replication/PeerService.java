@@ -69,9 +69,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * A node's end of the transport: listens to its peers and keeps a connection to each of them. One
- * event loop serves them all, since what it does is short; what may block is done by a few threads
- * of their own.
+ * The server side of the transport: accepts connections from the node's peers, and keeps one
+ * connection to each of them. One event loop serves all connections, because its tasks are short.
+ * Work that may block runs on separate thread pools.
  */
 final class PeerService implements RaftServerRpc {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
@@ -90,7 +90,10 @@ final class PeerService implements RaftServerRpc {
     /** For votes, elections and snapshots, so that a hung disk leaves the other threads free. */
     private final ThreadPoolExecutor writing = pool("peer-write");
 
-    /** A few per group are busy. Not with the others, whose calls may wait for this one. */
+    /**
+     * Runs work that waits for a replica's monitor or election; a few threads per group at most. It
+     * is separate from the other pools, whose tasks may wait for this work.
+     */
     private final ExecutorService waiting =
             Executors.newCachedThreadPool(new DefaultThreadFactory("peer-term-change", true));
 
@@ -199,7 +202,7 @@ final class PeerService implements RaftServerRpc {
         Periodic.withDelay(loops, "check for " + name, period, period, unlessClosing);
     }
 
-    /** A group has started; any thread. */
+    /** Called when a group has started. Thread-safe. */
     void opened(RaftGroupId group) {
         entries.begin(group);
         loops.execute(
@@ -221,8 +224,8 @@ final class PeerService implements RaftServerRpc {
     }
 
     /**
-     * What the groups' logs say of addresses, which may have changed since: {@link #find} knows
-     * better.
+     * Records the addresses in a group's configuration. They may be outdated, so an address from
+     * {@link #find} takes precedence.
      */
     @Override
     public void addRaftPeers(Collection<RaftPeer> added) {
@@ -233,7 +236,7 @@ final class PeerService implements RaftServerRpc {
         }
     }
 
-    /** Where a peer is from here on. */
+    /** Sets a peer's current address, and reconnects if it has changed. */
     void find(RaftPeer peer) {
         RaftPeer before = peers.put(peer.getId(), peer);
         PeerConnection open = connections.get(peer.getId());
@@ -247,7 +250,7 @@ final class PeerService implements RaftServerRpc {
         return connections.computeIfAbsent(peer.getId(), id -> connect(peer));
     }
 
-    /** Whether the leader that was heard of last in a group is still connected; any thread. */
+    /** Whether the group's most recent leader is still connected. Thread-safe. */
     boolean connected(RaftGroupId group) {
         return leaders.connected(group);
     }
@@ -286,7 +289,7 @@ final class PeerService implements RaftServerRpc {
         return loops;
     }
 
-    /** For work that waits for a group's lock. */
+    /** The executor for work that waits for a replica's monitor. */
     Executor waiting() {
         return waiting;
     }
@@ -315,11 +318,12 @@ final class PeerService implements RaftServerRpc {
     }
 
     /**
-     * A candidate has voted for itself before it asks others.
+     * Sends a vote request, after making the candidate's vote for itself durable.
      *
-     * <p>One that has missed the entry which took its vote away is told by the leader to shut down,
-     * and Ratis would end the group here as if it had failed. That answer counts as a plain no: a
-     * learner gets the entry later, and only the catalog says whether a node was removed.
+     * <p>If the candidate has missed the entry that demoted or removed it, the leader tells it to
+     * shut down, and Ratis would close the group here as if it had failed. That reply counts as an
+     * ordinary refusal: a learner receives the entry later, and only the catalog decides whether a
+     * node was removed.
      */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
@@ -392,7 +396,7 @@ final class PeerService implements RaftServerRpc {
         }
     }
 
-    /** Nothing to do: a connection notices by itself when it is broken. */
+    /** Does nothing, because a connection detects its own failure. */
     @Override
     public void handleException(RaftPeerId id, Exception cause, boolean reconnect) {}
 

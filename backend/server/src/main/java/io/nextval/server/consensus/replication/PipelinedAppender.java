@@ -36,68 +36,70 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A leader's work for one follower of one group: sends it the entries it lacks, several requests at
- * a time, and takes note of what it has.
+ * Replicates a leader's log to one follower of one group. It sends the entries that the follower
+ * lacks, with several requests in flight, and tracks the follower's progress.
  *
- * <p><b>Threads.</b> New entries are sent and replies are read on the event loop of the connection,
- * so that an entry on its way to a follower that keeps up costs no hand-over but the one to the
- * loop. The appender's own thread does what is rare or may take long: heartbeats, snapshots, and
- * entries for a follower so far behind that they may have to be read from the disk. {@code pending}
- * and the follower's next index change together, under the lock of this object.
+ * <p><b>Threads.</b> The connection's event loop sends new entries and reads replies, so an entry
+ * for a follower that keeps up needs at most one thread switch. The appender's own thread does the
+ * rare or slow work: heartbeats, snapshots, and entries for a follower that lags so far that they
+ * may have to be read from disk. {@code pending} and the follower's next index change together,
+ * under this object's monitor.
  *
- * <p><b>Why nothing is lost or doubled.</b> Ratis' follower checks the place of each request in its
- * log and answers by what is on its disk; its match index only grows. When a request may have been
- * lost, the next index goes back to the first one that was not answered, never further than the
- * match index; what is then sent twice is recognised by the follower. Until a follower has answered
- * once, and after each error, only one request is under way.
+ * <p><b>Why no entry is lost or duplicated.</b> Ratis' follower checks each request's position
+ * against its log, and acknowledges only what is on its disk; its match index only grows. When a
+ * request may have been lost, the next index returns to the first unacknowledged entry, but stays
+ * above the match index. The follower recognizes entries that it receives twice. Until the
+ * follower's first successful reply, and after each error, only one request with entries is in
+ * flight.
  *
- * <p><b>A spare follower.</b> With three members the leader and one follower are the majority. A
- * follower whose last answer came when its entries were committed without it is spare, and entries
- * for it wait up to 4 ms for more, which then cost it one write to the disk and one answer. Whose
- * answer committed the last entry is not spare, so as many followers as a majority needs get
- * everything at once; if one of them stalls or dies, a spare one has the entries 4 ms later. What
- * is spare is found out with each answer, so nothing has to be configured or agreed on. It gives a
- * lone caller a fifth more numbers, and 64 callers a tenth.
+ * <p><b>Spare followers.</b> With three voters, the leader and one follower form a quorum. A
+ * follower is spare if the entries of its last acknowledgement were already committed without it.
+ * Entries for a spare follower are batched for up to 4 ms, so that they cost it one disk write and
+ * one reply. A follower whose acknowledgement committed the last entry is not spare, so as many
+ * followers as a quorum needs receive every entry at once. If one of them stalls or dies, a spare
+ * follower receives the entries 4 ms later. Each acknowledgement decides again whether its sender
+ * is spare, so this needs no configuration or coordination. It raises the throughput of a single
+ * caller by a fifth, and that of 64 callers by a tenth.
  *
- * <p><b>Commit index.</b> It travels with the next entries. If there are none for {@link
- * #COMMIT_PUSH_MILLIS} it is sent alone, so that a follower applies what is committed soon, and
- * under load nothing is sent twice for it.
+ * <p><b>Commit index.</b> The next request with entries carries it. If there is none for {@link
+ * #COMMIT_PUSH_MILLIS}, it is sent alone. So a follower applies committed entries soon, and under
+ * load the commit index costs no extra request.
  *
  * <p><b>A busy group.</b> When several groups share the processors, each group's entries are
- * several milliseconds apart, and both delays would expire after nearly every entry. So they are
- * {@link #BUSY_DELAY_MILLIS} while many callers share the entries. That delays only what a follower
- * applies, and with it a linearizable read on that follower.
+ * several milliseconds apart, and both delays would expire after nearly every entry. So both are
+ * {@link #BUSY_DELAY_MILLIS} while many callers share the entries. That delays only when a follower
+ * applies entries, and with it a linearizable read on that follower.
  */
 final class PipelinedAppender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(PipelinedAppender.class);
 
-    /** Requests with entries that are under way at once. */
+    /** The maximum number of requests with entries in flight. */
     private static final int PENDING_MAX = 16;
 
-    /** An entry so close to the end of the log is in memory, if the log has it at all. */
+    /** An entry within this distance of the log's end is in memory, unless it was purged. */
     private static final int CLOSE_ENTRIES = 256;
 
     private static final long COMMIT_PUSH_MILLIS = 2;
 
-    /** How long entries wait for more on their way to a spare follower. */
+    /** How long entries for a spare follower are batched. */
     private static final long SPARE_MICROS_MAX = Long.getLong("nextval.raft.spareMicros", 4_000);
 
     /** Replaces both delays above while the group {@linkplain LoadHint#isBusy is busy}. */
     private static final long BUSY_DELAY_MILLIS = 25;
 
-    /** So many entries go to a spare follower without waiting for more. */
+    /** A batch of this many entries is sent to a spare follower at once. */
     private static final int SPARE_ENTRIES_MAX = 64;
 
     private static final long WAIT_MILLIS_MAX = RaftTiming.millis(100);
 
-    /** So often a follower hears of its leader at least, give or take the wait above. */
+    /** The longest interval between two messages to a follower, not counting the wait above. */
     private static final long HEARTBEAT_MILLIS = RaftTiming.millis(250);
 
     /** Each attempt reads the snapshot, and new entries wake the thread all the time. */
     private static final long SNAPSHOT_RETRY_NANOS =
             TimeUnit.MILLISECONDS.toNanos(RaftTiming.millis(500));
 
-    /** A request without an answer yet; firstIndex is -1 for one without entries. */
+    /** A request in flight; {@code firstIndex} is -1 if it has no entries. */
     private record Pending(long callId, long firstIndex, Timestamp sent) {}
 
     private final LogRateLimiter gate = new LogRateLimiter();
@@ -111,19 +113,19 @@ final class PipelinedAppender extends LogAppenderBase {
     private int pendingEntries;
     private boolean probing = true;
 
-    /** The appender's own thread only. */
+    /** Confined to the appender's own thread. */
     private long snapshotNotBefore = System.nanoTime();
 
-    /** The event loop only, as all below. */
+    /** Confined to the event loop, like the next two fields. */
     private boolean commitCheckScheduled;
 
-    /** Whether this follower is spare: its last answer came when the entries were committed. */
+    /** Whether the entries of this follower's last acknowledgement were committed without it. */
     private boolean spare;
 
-    /** When the oldest of the entries that wait was seen; 0 if none waits. */
+    /** When the current batch for a spare follower began; 0 if there is none. */
     private long heldSinceNanos;
 
-    /** Whether entries wait; then they are looked at again soon, whoever tells of more. */
+    /** Whether a timer will send the batched entries, so that new ones need not wake the loop. */
     private volatile boolean holding;
 
     PipelinedAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
@@ -155,7 +157,10 @@ final class PipelinedAppender extends LogAppenderBase {
         return pendingEntries > 0;
     }
 
-    /** Any thread: there are new entries, or a new commit index, which can wait a little. */
+    /**
+     * Called when there are new entries or a new commit index. The commit index is not sent at
+     * once. Thread-safe.
+     */
     @Override
     public void notifyLogAppender() {
         if (!holding && hasAppendEntries() && pumping.compareAndSet(false, true)) {
@@ -196,7 +201,9 @@ final class PipelinedAppender extends LogAppenderBase {
         }
     }
 
-    /** Whether what this follower lacks should wait for more; if so, it is looked at again soon. */
+    /**
+     * Whether to keep batching the entries that this follower lacks. If so, a timer checks again.
+     */
     private boolean mayWait() {
         if (!spare || SPARE_MICROS_MAX == 0) {
             return false;
@@ -257,28 +264,28 @@ final class PipelinedAppender extends LogAppenderBase {
         }
         long committed = getRaftLog().getLastCommittedIndex();
         boolean open = committed < getRaftLog().getNextIndex() - 1;
-        boolean untold = getFollower().getCommitIndex() < committed;
+        boolean commitOutdated = getFollower().getCommitIndex() < committed;
         boolean quiet = getFollower().getLastRpcSendTime().elapsedTimeMs() >= commitPushMillis();
         try {
-            if (untold && quiet && !hasAppendEntries() && connection.worthTrying()) {
+            if (commitOutdated && quiet && !hasAppendEntries() && connection.worthTrying()) {
                 send(true);
             }
         } catch (RaftLogIOException | RuntimeException e) {
             logFailure("the commit index", e);
         }
-        if (open || untold) {
+        if (open || commitOutdated) {
             scheduleCommitCheck();
         }
     }
 
-    /** Ratis throws when the term changes under a request; that is no cause for a warning. */
+    /** Ratis throws if the term changes while a request is built, which needs no warning. */
     private void logFailure(String what, Exception cause) {
         LOG.atLevel(getServer().getInfo().isLeader() && isRunning() ? Level.WARN : Level.DEBUG)
                 .setCause(cause)
                 .log("{}: {} could not be sent", this, what);
     }
 
-    /** Sends one request, if there is something to send and room for it. */
+    /** Sends one request, if there is something to send and the limit on requests allows it. */
     private synchronized boolean send(boolean withoutEntries) throws RaftLogIOException {
         boolean full = pendingEntries >= PENDING_MAX || (probing && pendingEntries > 0);
         if (full && !withoutEntries) {
@@ -321,12 +328,13 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     /**
-     * Sends heartbeats, snapshots and what has to be read from the disk, on the appender's own
-     * thread.
+     * Sends heartbeats, snapshots and entries that must be read from disk. Runs on the appender's
+     * own thread.
      */
     @Override
     public void run() throws InterruptedException, IOException {
-        // Ratis takes no node in that was sent no snapshot; here the log says as much.
+        // Ratis adds a node only after an attempt to send it a snapshot. That condition is
+        // unnecessary here, because the match index shows whether the node has caught up.
         getFollower().setAttemptedToInstallSnapshot();
         while (isRunning()) {
             SnapshotInfo snapshot = shouldSendAppendEntries() ? shouldInstallSnapshot() : null;
@@ -337,7 +345,7 @@ final class PipelinedAppender extends LogAppenderBase {
             } else {
                 sendWhatIsDue();
             }
-            breakSilence();
+            resetIfUnresponsive();
             joining.check();
             getLeaderState().checkHealth(getFollower());
             long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
@@ -361,8 +369,8 @@ final class PipelinedAppender extends LogAppenderBase {
         }
     }
 
-    /** A connection that answers nothing is given up, for all groups. */
-    private void breakSilence() {
+    /** Resets the connection, which all groups share, if a request has had no reply in time. */
+    private void resetIfUnresponsive() {
         @Nullable Pending oldest;
         synchronized (this) {
             oldest = pending.peek();
@@ -420,7 +428,8 @@ final class PipelinedAppender extends LogAppenderBase {
     private void onSnapshotReply(InstallSnapshotReplyProto reply, SnapshotInfo snapshot) {
         switch (reply.getResult()) {
             case SUCCESS, ALREADY_INSTALLED -> {
-                // who has it already, since the last answer was lost, does not say which
+                // A follower that already has the snapshot, because its last reply was lost, does
+                // not report the index.
                 long index = snapshot.getTermIndex().getIndex();
                 getFollower().setSnapshotIndex(index);
                 getFollower().setAttemptedToInstallSnapshot();
@@ -432,7 +441,7 @@ final class PipelinedAppender extends LogAppenderBase {
         }
     }
 
-    /** The answer to one request; on the event loop. */
+    /** Handles the reply to one request, on the event loop. */
     private final class Reply implements PeerReply {
         private final long callId;
 
@@ -475,8 +484,9 @@ final class PipelinedAppender extends LogAppenderBase {
                 }
             }
             case INCONSISTENCY -> {
-                // Committed entries are the same on every member and a leader has them all. Of this
-                // answer only: the follower read its commit index before it checked the term.
+                // Committed entries are the same on every replica, and a leader has them all, so
+                // the follower's commit index counts as a match. That holds only for this reply's
+                // value, which the follower read before it checked the term.
                 getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
                 raiseMatchIndex(reply.getFollowerCommit());
                 if (request != null) {
@@ -500,10 +510,11 @@ final class PipelinedAppender extends LogAppenderBase {
     }
 
     /**
-     * A follower refuses entries that it has committed, which happens when its answers were lost.
-     * They are passed over only as far as the match index has come by that: the follower may have
-     * committed more since it read what it told, and if nothing is sent after that, nothing raises
-     * the match index, without which the follower cannot be handed the lead.
+     * A follower refuses entries that it has already committed, which happens when its replies were
+     * lost. The leader skips them only up to the match index, which that refusal has raised. The
+     * follower may have committed more after it read the commit index for its reply. If the leader
+     * skipped those entries too and had no later ones, the match index would never reach them, and
+     * leadership could not be transferred to this follower.
      */
     private long nextIndexAfterRefusal(long firstIndex, long wanted) {
         long unmatched = getFollower().getMatchIndex() + 1;
@@ -537,7 +548,7 @@ final class PipelinedAppender extends LogAppenderBase {
         }
     }
 
-    /** Where the follower stands, for logs: as in {@code has 4, next 7, 2 under way, probing}. */
+    /** The follower's progress for log messages: {@code has 4, next 7, 2 under way, probing}. */
     synchronized String progress() {
         return "has "
                 + getFollower().getMatchIndex()
@@ -560,7 +571,7 @@ final class PipelinedAppender extends LogAppenderBase {
         probing = true;
     }
 
-    /** Null if the request was given up before. */
+    /** Removes a request from {@code pending}; null if it was already abandoned. */
     private synchronized @Nullable Pending remove(long callId) {
         for (Iterator<Pending> i = pending.iterator(); i.hasNext(); ) {
             Pending p = i.next();

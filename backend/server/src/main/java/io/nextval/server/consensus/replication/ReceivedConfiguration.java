@@ -19,14 +19,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Keeps the Raft configuration that comes with a leader's snapshot in step with that snapshot,
- * whenever the node crashes. Stateless; calls for one group must not overlap.
+ * Keeps the Raft configuration that comes with a leader's snapshot consistent with that snapshot,
+ * at whatever point the node crashes. Stateless; calls for one group must not overlap.
  *
  * <p>Ratis saves the configuration after each chunk. After the first of several chunks that is too
  * early: a new node would have a configuration but no log, like one that lost its log. After a
- * single chunk it is too late: a node could have the snapshot and the members of long before it. So
+ * single chunk it is too late: a node could have the snapshot with a much older configuration. So
  * Ratis gets the configuration with the last chunk only, and a copy is made durable first, as
- * {@code current/received-INDEX.conf}. The copy counts only if the snapshot of that index does.
+ * {@code current/received-INDEX.conf}. Recovery uses the copy only if the group starts from the
+ * snapshot of that index.
  */
 public final class ReceivedConfiguration {
     private static final String SAVED = "raft-meta.conf";
@@ -34,8 +35,8 @@ public final class ReceivedConfiguration {
     private ReceivedConfiguration() {}
 
     /**
-     * Whether the configuration of this log entry, or a later one, is in the group's file. Ratis
-     * only logs it if it cannot write that file, and may leave it empty.
+     * Whether the configuration of this log entry, or a later one, is in the group's file. If Ratis
+     * cannot write that file, it only logs the error, and may leave the file empty.
      */
     public static boolean isSaved(Path current, long index) throws IOException {
         Path saved = current.resolve(SAVED);
@@ -43,8 +44,8 @@ public final class ReceivedConfiguration {
     }
 
     /**
-     * The configuration that a replica applied or received with a snapshot last; null if none. It
-     * is committed, and not older than the replica's snapshot.
+     * The latest configuration that a replica has applied or received with a snapshot; null if
+     * none. It is committed, and not older than the replica's snapshot.
      */
     static @Nullable LogEntryProto saved(RaftServer.Division member) throws IOException {
         Path saved = current(member).resolve(SAVED);
@@ -85,8 +86,8 @@ public final class ReceivedConfiguration {
     /**
      * Completes or discards an interrupted installation, before Ratis opens the group.
      *
-     * @param current the group's directory of that name
-     * @param snapshotIndex of the snapshot that the group starts from
+     * @param current the group's subdirectory {@code current}
+     * @param snapshotIndex the index of the snapshot that the group starts from
      */
     public static void recover(Path current, long snapshotIndex) throws IOException {
         Path copy = copy(current, snapshotIndex);

@@ -12,13 +12,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.Properties;
 
 /**
- * A second name for a group's file of term and vote, {@code raft-meta}. Stateless; all methods
+ * A backup of {@code raft-meta}, the file with a group's term and vote. Stateless; all methods
  * block.
  *
  * <p>Ratis 3.3.0 writes that file under a temporary name, and renames it into place even if the
  * write failed. So a full disk leaves it empty, and the node could never start again. The spare is
- * a hard link to the last whole version. It is renewed before a vote or a term is made known to
- * another node, so it has whatever the others rely on.
+ * a hard link to the last complete version. It is renewed before another node learns of a vote or a
+ * term, so it has everything that other nodes rely on.
  */
 public final class SpareVote {
     private static final String FILE = "raft-meta";
@@ -34,7 +34,7 @@ public final class SpareVote {
     /**
      * Renews the spare; the caller then fsyncs the directory. Calls for one group must not overlap.
      *
-     * @param current the group's directory of that name
+     * @param current the group's subdirectory {@code current}
      * @throws IOException also if Ratis has just emptied the file
      */
     public static void renew(Path current) throws IOException {
@@ -57,8 +57,8 @@ public final class SpareVote {
     }
 
     /**
-     * Replaces an empty file of term and vote, before Ratis opens the group: with a term beyond all
-     * that this node has used, in which its vote goes to nobody.
+     * Replaces an empty {@code raft-meta}, before Ratis opens the group. The new file has a term
+     * above all that this node has used, and a vote for an id that no node can have.
      */
     public static void recover(Path current) throws IOException {
         Path file = current.resolve(FILE);

@@ -21,10 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Follows the flush index of each log for {@link DiskWatch}, and makes a leader with a stalled disk
- * step down. Ratis commits no entry before the leader has flushed it, yet keeps sending heartbeats,
- * so the group would stand still for as long as the disk does. The event loop of the Raft port
- * only.
+ * Monitors the flush index of each log for {@link DiskWatch}, and makes a leader with a stalled
+ * disk step down. Ratis commits no entry before the leader has flushed it, yet keeps sending
+ * heartbeats, so the group would stall for as long as the disk does. Runs on the event loop of the
+ * Raft port.
  *
  * <p><b>Only if it may help.</b> The leader steps down when another voter has had entries on disk
  * for half a second that it has not flushed itself. It must not wait for a quorum of such voters:
@@ -41,8 +41,8 @@ import java.util.function.Predicate;
 final class StalledLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StalledLogs.class);
 
-    private static final int OVERTAKEN_LOOKS_MIN = 5;
-    private static final int UNAPPLIED_LOOKS_MIN = 25;
+    private static final int OVERTAKEN_TICKS_MIN = 5;
+    private static final int UNAPPLIED_TICKS_MIN = 25;
 
     /** Two heartbeats. */
     private static final long RESPONDING_MILLIS_MAX = 600;
@@ -58,10 +58,10 @@ final class StalledLogs {
 
     private static final class Progress {
         private long flushed = RaftLog.INVALID_LOG_INDEX;
-        private int waitingLooks;
-        private int overtakenLooks;
+        private int waitingTicks;
+        private int overtakenTicks;
         private long applied = RaftLog.INVALID_LOG_INDEX;
-        private int unappliedLooks;
+        private int unappliedTicks;
     }
 
     StalledLogs(RaftServer server, DiskWatch disk, StepDown stepDown) {
@@ -74,19 +74,19 @@ final class StalledLogs {
         groups.put(group, new Progress());
     }
 
-    /** What this node knows of a group's followers. Each appender adds its own. Any thread. */
+    /** What this node knows of a group's followers. Each appender adds its own. Thread-safe. */
     Map<RaftPeerId, FollowerInfo> followers(RaftGroupId group) {
         return followers.computeIfAbsent(group, id -> new ConcurrentHashMap<>());
     }
 
-    /** The last entry that a follower of this leader has on disk. Any thread. */
+    /** The last entry that a follower of this leader has on disk. Thread-safe. */
     long matchIndex(RaftGroupId group, RaftPeerId peer) {
         FollowerInfo follower = followers.getOrDefault(group, Map.of()).get(peer);
         return follower == null ? RaftLog.INVALID_LOG_INDEX : follower.getMatchIndex();
     }
 
     void tick() {
-        int waitingLooks = 0;
+        int waitingTicks = 0;
         boolean flushed = false;
         boolean replicated = false;
         for (Map.Entry<RaftGroupId, Progress> group : groups.entrySet()) {
@@ -95,32 +95,32 @@ final class StalledLogs {
                 if (member.getInfo().isAlive()) {
                     flushed |= checkFlushing(member, group.getValue());
                     checkApplying(member, group.getValue());
-                    waitingLooks = Math.max(waitingLooks, group.getValue().waitingLooks);
+                    waitingTicks = Math.max(waitingTicks, group.getValue().waitingTicks);
                     replicated |= member.getRaftConf().getCurrentPeers().size() > 1;
                 }
             } catch (IOException | IllegalStateException e) {
                 LOG.debug("{}: the group is closing", group.getKey(), e);
             }
         }
-        disk.logs(waitingLooks, flushed, replicated);
+        disk.logs(waitingTicks, flushed, replicated);
     }
 
-    /** Returns whether the log has flushed entries since the last look. */
+    /** Returns whether the log has flushed entries since the last tick. */
     private boolean checkFlushing(RaftServer.Division member, Progress progress) {
         RaftLog log = member.getRaftLog();
         long flushed = log.getFlushIndex();
         boolean moved = flushed != progress.flushed;
         progress.flushed = flushed;
         if (moved || flushed >= log.getNextIndex() - 1) {
-            progress.waitingLooks = 0;
-            progress.overtakenLooks = 0;
+            progress.waitingTicks = 0;
+            progress.overtakenTicks = 0;
             return moved;
         }
-        progress.waitingLooks++;
+        progress.waitingTicks++;
         List<RaftPeer> ahead = otherVoters(member, voter -> voter.getMatchIndex() > flushed);
-        progress.overtakenLooks = ahead.isEmpty() ? 0 : progress.overtakenLooks + 1;
-        if (progress.overtakenLooks >= OVERTAKEN_LOOKS_MIN && disk.stalled()) {
-            progress.overtakenLooks = 0;
+        progress.overtakenTicks = ahead.isEmpty() ? 0 : progress.overtakenTicks + 1;
+        if (progress.overtakenTicks >= OVERTAKEN_TICKS_MIN && disk.stalled()) {
+            progress.overtakenTicks = 0;
             stepDown(member, ahead);
         }
         return false;
@@ -132,11 +132,11 @@ final class StalledLogs {
                 applied == progress.applied
                         && applied < member.getRaftLog().getLastCommittedIndex();
         progress.applied = applied;
-        progress.unappliedLooks = stuck ? progress.unappliedLooks + 1 : 0;
-        if (progress.unappliedLooks >= UNAPPLIED_LOOKS_MIN && disk.stalled()) {
+        progress.unappliedTicks = stuck ? progress.unappliedTicks + 1 : 0;
+        if (progress.unappliedTicks >= UNAPPLIED_TICKS_MIN && disk.stalled()) {
             List<RaftPeer> responding = otherVoters(member, StalledLogs::responds);
             if (!responding.isEmpty()) {
-                progress.unappliedLooks = 0;
+                progress.unappliedTicks = 0;
                 stepDown(member, responding);
             }
         }
@@ -155,7 +155,10 @@ final class StalledLogs {
                 quorum ? healthy : List.of());
     }
 
-    /** This leader's fellow voters that meet a condition; none if every quorum needs the leader. */
+    /**
+     * The other voters that meet a condition; none if this node is not the leader, or if every
+     * quorum needs it.
+     */
     private List<RaftPeer> otherVoters(
             RaftServer.Division member, Predicate<FollowerInfo> condition) {
         if (!member.getInfo().isLeader()) {

@@ -51,7 +51,7 @@ public final class VoterEntries {
         RaftConfiguration next =
                 ServerImplUtils.newRaftConfiguration(
                         List.copyOf(voters), List.copyOf(members), index, List.of(), List.of());
-        // First, because an appender that finds the entry must know whom it demotes.
+        // Set the configuration first: an appender that finds the entry must see the demotion.
         RatisInternals.setConfiguration(leader, next);
         return leader.getRaftLog().append(leader.getInfo().getCurrentTerm(), next);
     }

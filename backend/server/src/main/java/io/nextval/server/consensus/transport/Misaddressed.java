@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Raft message has reached another node than the one that it names, because that node now has the
- * address. The receiver throws this in place of an answer, and closes the connection. Nodes of
- * earlier releases do answer, so the sender also checks who has replied.
+ * A Raft message has reached a node other than the one that it names, because that node now has the
+ * address. The receiver sends this error in place of a reply, and closes the connection. Nodes of
+ * earlier releases do reply, so the sender also checks the peer id in each reply.
  */
 public final class Misaddressed extends IOException {
     private static final long serialVersionUID = 1L;

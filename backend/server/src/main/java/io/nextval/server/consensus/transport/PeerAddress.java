@@ -2,11 +2,11 @@ package io.nextval.server.consensus.transport;
 
 import java.net.InetSocketAddress;
 
-/** Addresses as Ratis keeps them: {@code host:port}, the host of an IPv6 address in brackets. */
+/** Parses addresses in Ratis' format: {@code host:port}, with an IPv6 host in brackets. */
 public final class PeerAddress {
     private PeerAddress() {}
 
-    /** Resolved anew at each connection that is made with it. */
+    /** Returns an unresolved address, so that each new connection resolves the host name again. */
     public static InetSocketAddress of(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {

@@ -2,7 +2,7 @@ package io.nextval.server.consensus.transport;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a frame asks for. A number is never given a second meaning. */
+/** The type of a request between nodes. The numbers are part of the protocol, and never reused. */
 public enum PeerCall {
     APPEND_ENTRIES(1),
     REQUEST_VOTE(2),
@@ -13,10 +13,10 @@ public enum PeerCall {
     PEER_LIST(7),
     QUESTION(8);
 
-    /** Added to the number in the reply. */
+    /** The bit that a reply adds to the number of its request type. */
     public static final int REPLY = 0x80;
 
-    /** A reply that is a text: why the call failed. */
+    /** The type of a reply that carries an error message as text. */
     static final int ERROR = 0xFF;
 
     public final int number;

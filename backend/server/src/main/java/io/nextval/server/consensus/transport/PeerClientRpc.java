@@ -26,9 +26,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A Ratis client's end of the transport: requests to a group, which groups a node has, and which
- * peers it was given. All other administration is done by a node in its own process, so the port
- * does not serve it.
+ * The client side of the transport, for a Ratis client. It sends requests to a group, and asks a
+ * node for its groups or its configured peers. The Raft port serves no other administrative call of
+ * Ratis, because each node makes those within its own process.
  */
 public final class PeerClientRpc implements RaftClientRpc {
     private final EventLoopGroup loops = EventLoops.of("peer-client", 1);
@@ -73,7 +73,8 @@ public final class PeerClientRpc implements RaftClientRpc {
     }
 
     /**
-     * Asks a node a question in words that the nodes have agreed on; older ones understand none.
+     * Sends a control request as text, and blocks for the reply. The first release supports no such
+     * request.
      *
      * @throws IOException if it does not answer
      */
@@ -88,9 +89,9 @@ public final class PeerClientRpc implements RaftClientRpc {
     }
 
     /**
-     * The same without waiting: the answer; empty if the node is up and does not understand. The
-     * future fails if the node does not answer in time, and completes on a thread that must not be
-     * blocked.
+     * Sends a control request without blocking. The result is empty if the node is running but does
+     * not support the request. The future fails if the node does not reply in time, and completes
+     * on a thread that must not block.
      */
     public CompletableFuture<String> questioned(RaftPeerId peer, String question, long millisMax) {
         PeerConnection connection = connections.get(peer);
@@ -104,9 +105,9 @@ public final class PeerClientRpc implements RaftClientRpc {
     }
 
     /**
-     * The first release closes the connection on every question, which looks like a network fault.
-     * So a node counts as one of that release only if it serves another call and then fails the
-     * question again.
+     * The first release closes the connection on every control request, which looks like a network
+     * fault. So a node counts as running that release only if it serves another call and then fails
+     * the control request again.
      */
     private static CompletableFuture<String> answerIfUp(
             PeerConnection connection, String question, long millisMax) {

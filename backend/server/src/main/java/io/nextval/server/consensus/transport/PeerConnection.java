@@ -41,12 +41,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 
 /**
- * The calls of this node to one other, over one TCP connection that is opened when there is
- * something to say and opened again when it broke. All fields belong to the event loop, except
- * those marked; methods may be called from any thread and never block but {@link #ask}.
+ * This node's connection to one peer: a TCP connection that the first call opens, and that the next
+ * call reopens after a failure. Thread-safe; only {@link #ask} blocks. Mutable fields are confined
+ * to the event loop, unless they are volatile or atomic.
  *
- * <p>A call gets exactly one answer: its reply, or the failure of the connection. A call that is
- * never answered keeps its place until {@link #reset}, which is for the caller to decide.
+ * <p>A call has exactly one outcome: its reply, or the failure of the connection. A call without a
+ * reply stays pending until {@link #reset}; the caller decides when to give up.
  *
  * <p>A reply to a Raft message counts only if it comes from the peer that this connection is for.
  * If another node answers, the connection closes, and the next one resolves the host name again.
@@ -55,13 +55,15 @@ public final class PeerConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
     private static final int CONNECT_MILLIS = 1_000;
 
-    /** After a failed attempt the peer is left alone for so long. */
+    /** The delay before the next connection attempt, after one has failed. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(RaftTiming.millis(100));
 
-    /** The same after another node has answered. */
+    /** The delay before the next connection attempt, after the wrong node has replied. */
     private static final long WRONG_NODE_PAUSE_NANOS = 5 * PAUSE_NANOS;
 
-    /** How long that is reported. A node that still needs the peer has tried again by then. */
+    /**
+     * How long a wrong node is reported. If this node still needs the peer, it has retried by then.
+     */
     private static final long WRONG_NODE_REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private record Waiting(PeerCall call, PeerReply reply) {}
@@ -80,13 +82,13 @@ public final class PeerConnection implements AutoCloseable {
     /** Whether the peer has answered anything on the open connection. */
     private boolean answered;
 
-    /** Calls of other threads that the event loop has not come to yet. Any thread. */
+    /** The number of calls that are queued for the event loop. Thread-safe. */
     private final AtomicInteger queued = new AtomicInteger();
 
-    /** Any thread. */
+    /** The earliest time of the next connection attempt. Read by other threads. */
     private volatile long notBeforeNanos;
 
-    /** Any thread, as is the time at which it answered. */
+    /** The node that replied in place of the peer. Other threads read it and its timestamp. */
     private volatile @Nullable WrongNode wrongNode;
 
     private volatile long wrongNodeNanos;
@@ -99,12 +101,12 @@ public final class PeerConnection implements AutoCloseable {
         this.notBeforeNanos = System.nanoTime();
     }
 
-    /** The event loop on which replies are told. */
+    /** The event loop that runs the {@link PeerReply} callbacks. */
     public EventLoop loop() {
         return loop;
     }
 
-    /** False shortly after the peer could not be reached. */
+    /** False during the delay after a failed connection attempt. */
     public boolean worthTrying() {
         return System.nanoTime() - notBeforeNanos >= 0;
     }
@@ -114,7 +116,9 @@ public final class PeerConnection implements AutoCloseable {
         return System.nanoTime() - wrongNodeNanos < WRONG_NODE_REPORT_NANOS ? wrongNode : null;
     }
 
-    /** Sends a call; behind those for which this was called before, by whatever thread. */
+    /**
+     * Sends a request. Requests go out in the order of the calls to this method, across threads.
+     */
     public void call(PeerCall call, MessageLite message, PeerReply reply) {
         if (loop.inEventLoop() && queued.get() == 0) {
             send(call, message, reply);
@@ -129,7 +133,7 @@ public final class PeerConnection implements AutoCloseable {
     }
 
     /**
-     * Asks and waits.
+     * Sends a request and blocks until its reply arrives.
      *
      * @throws IOException if the peer cannot be reached, refuses or does not answer in time
      */
@@ -151,8 +155,8 @@ public final class PeerConnection implements AutoCloseable {
     }
 
     /**
-     * Asks, and waits for nothing. The future fails with what {@link #ask} throws, or with a {@link
-     * TimeoutException}, upon which the connection is given up.
+     * Sends a request without blocking. The future fails for the same reasons as {@link #ask}.
+     * After a {@link TimeoutException}, the connection is reset.
      */
     public <T> CompletableFuture<T> asked(
             PeerCall call, MessageLite message, Parser<T> parser, long timeoutMillis) {
@@ -180,7 +184,7 @@ public final class PeerConnection implements AutoCloseable {
                 });
     }
 
-    /** Breaks the connection, so that all waiting calls fail. */
+    /** Closes the connection if calls are pending, so that all of them fail. */
     public void reset(String why) {
         loop.execute(
                 () -> {
@@ -193,7 +197,9 @@ public final class PeerConnection implements AutoCloseable {
                 });
     }
 
-    /** Goes on at another address. */
+    /**
+     * Changes the peer's address. Pending calls fail, and the next call connects to the new one.
+     */
     public void moveTo(InetSocketAddress moved) {
         loop.execute(
                 () -> {
@@ -278,17 +284,19 @@ public final class PeerConnection implements AutoCloseable {
         Throwable cause = attempt.cause();
         SslHandler encrypted = open.pipeline().get(SslHandler.class);
         if (cause != null) {
-            leaveAlone();
+            backOff();
             broken(new IOException(name + " cannot be reached: " + message(cause), cause));
         } else if (encrypted == null) {
             begin(open);
         } else {
             var unused =
-                    encrypted.handshakeFuture().addListener(done -> shookHands(open, done.cause()));
+                    encrypted
+                            .handshakeFuture()
+                            .addListener(done -> handshakeCompleted(open, done.cause()));
         }
     }
 
-    private void shookHands(Channel open, @Nullable Throwable failure) {
+    private void handshakeCompleted(Channel open, @Nullable Throwable failure) {
         if (open != channel) {
             return;
         }
@@ -296,7 +304,7 @@ public final class PeerConnection implements AutoCloseable {
             begin(open);
             return;
         }
-        leaveAlone();
+        backOff();
         String why = TlsFailures.describe(failure);
         log("the TLS handshake with node {} at {} failed: {}", failure);
         broken(new IOException(name + ": TLS failed: " + why, failure));
@@ -312,7 +320,7 @@ public final class PeerConnection implements AutoCloseable {
         open.flush();
     }
 
-    private void leaveAlone() {
+    private void backOff() {
         notBeforeNanos = System.nanoTime() + PAUSE_NANOS;
     }
 
@@ -357,7 +365,7 @@ public final class PeerConnection implements AutoCloseable {
         return e == null ? "" : String.valueOf(e.getMessage());
     }
 
-    /** The other side's frames. */
+    /** Matches the peer's replies to the pending calls. */
     private final class Replies extends SimpleChannelInboundHandler<ByteBuf> {
         @Override
         protected void channelRead0(ChannelHandlerContext context, ByteBuf frame)
@@ -394,7 +402,7 @@ public final class PeerConnection implements AutoCloseable {
         public void channelInactive(ChannelHandlerContext context) {
             if (context.channel() == channel) {
                 if (!answered && tls.mutualBetweenNodes()) {
-                    leaveAlone(); // with TLS 1.3 a refusal comes when all seems well
+                    backOff(); // a TLS 1.3 server rejects a certificate after the handshake
                 }
                 broken(new IOException("the connection to " + name + " was closed"));
             }
@@ -407,7 +415,7 @@ public final class PeerConnection implements AutoCloseable {
                 String why = TlsFailures.describe(refusal);
                 log("the TLS connection to node {} at {} failed: {}", refusal);
                 if (!answered) {
-                    leaveAlone();
+                    backOff();
                 }
                 broken(new IOException(name + ": TLS failed: " + why, refusal));
             }

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The bytes between nodes.
+ * The wire format of the connections between nodes.
  *
  * <pre>
  * connection := "NXVR" | version u8 = 1 | frame…        (the side that connects; the other: frame…)
@@ -27,7 +27,7 @@ public final class PeerFrames {
     /** "NXVR", and the version. */
     static final byte[] PREFACE = {'N', 'X', 'V', 'R', 1};
 
-    /** An entry has at most 1 MB, a chunk of a snapshot too; the rest is headers. */
+    /** A log entry or a snapshot chunk has at most 1 MB; the rest is left for headers. */
     static final int FRAME_BYTES_MAX = 4 << 20;
 
     private static final int LENGTH_BYTES = 4;

@@ -5,11 +5,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a node says to whoever asks which peers it was given.
+ * A node's reply to a request for its configured peers.
  *
- * @param agreed whether that list is the cluster's, since it has formed or most nodes in the list
- *     have the same
- * @param peers the list as one text without blanks, equal for equal lists
+ * @param agreed whether the list is the cluster's: the cluster has been bootstrapped, or a majority
+ *     of the listed nodes has the same list
+ * @param peers the list as text without whitespace; equal lists have equal texts
  */
 public record PeerList(boolean agreed, String peers) {
     private static final Pattern WORDS = Pattern.compile("(agreed|open) (\\S{1,50000})");

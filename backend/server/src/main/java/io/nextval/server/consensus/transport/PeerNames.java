@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Looks the host names of peers up without blocking. Netty's default does it on the event loop,
- * which serves all peers and groups: they would all wait for a name server that is slow to answer
- * for one dead node. Any thread.
+ * Resolves the host names of peers without blocking. Netty's default resolver blocks the event
+ * loop, which serves all peers and groups, so one slow DNS lookup for a dead node would delay them
+ * all. Thread-safe.
  */
 final class PeerNames extends AddressResolverGroup<InetSocketAddress> {
     static final PeerNames RESOLVER = new PeerNames();
 
-    /** Then the attempt to connect fails. The lookup goes on, and serves a later attempt. */
+    /** After this time the connection attempt fails. The lookup continues, for a later attempt. */
     private static final long WAIT_MILLIS_MAX = 3_000;
 
     private PeerNames() {}
@@ -62,6 +62,6 @@ final class PeerNames extends AddressResolverGroup<InetSocketAddress> {
                                                         "host " + host + " cannot be resolved"));
                                     }
                                 },
-                                loop); // which drops it in silence if it has ended meanwhile
+                                loop); // a terminated loop silently drops the callback
     }
 }

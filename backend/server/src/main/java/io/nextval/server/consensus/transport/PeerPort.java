@@ -15,9 +15,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The port that a node's peers connect to. It is bound before the node knows who it is and stays
- * bound until it ends, so that a port which was found free cannot be taken by somebody else in
- * between. Peers that connect early wait until the node serves them.
+ * The Raft port, to which a node's peers connect. It is bound before the node knows its identity,
+ * and stays bound until the node stops, so that no other process can take the port in between.
+ * Peers that connect early wait until the node accepts connections.
  */
 public final class PeerPort implements AutoCloseable {
     private static final int BACKLOG = 128;
@@ -36,10 +36,10 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /**
-     * Takes a port.
+     * Binds the port.
      *
-     * @param address with port 0 for any free one
-     * @throws IOException if somebody has it, or the host is not of this machine
+     * @param address port 0 selects any free port
+     * @throws IOException if the port is in use, or the host is not an address of this machine
      */
     public static PeerPort bind(HostPort address) throws IOException {
         InetSocketAddress resolved = address.toSocketAddress();
@@ -56,17 +56,17 @@ public final class PeerPort implements AutoCloseable {
         }
     }
 
-    /** Where it is, with the real port. */
+    /** The bound address, with the actual port number. */
     public HostPort address() {
         return address;
     }
 
-    /** Changes what a peer that asks for this node's list of peers is told. Any thread. */
+    /** Sets the reply to requests for this node's list of peers. Thread-safe. */
     public void announce(PeerList announced) {
         list = announced;
     }
 
-    /** What was announced last; any thread. */
+    /** The list that was announced last. Thread-safe. */
     public PeerList list() throws IOException {
         PeerList announced = list;
         if (announced == null) {
@@ -76,8 +76,8 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /**
-     * Has a function answer the questions of other nodes, see {@link PeerClientRpc#question}. It is
-     * called by a few threads that may block for a moment.
+     * Sets the handler for the control requests of other nodes, see {@link PeerClientRpc#question}.
+     * It runs on a small thread pool, and may block briefly.
      */
     public void answerWith(UnaryOperator<String> function) {
         answerer = function;
@@ -92,14 +92,15 @@ public final class PeerPort implements AutoCloseable {
     }
 
     /**
-     * Has this node take no part in any group with a peer, neither by a vote nor by an entry, until
-     * the future of that peer's Ratis id completes.
+     * Sets a function that returns a future for each peer id. Until that future completes, this
+     * node neither grants nor requests that peer's vote, and accepts no log entries from it, in any
+     * group.
      */
     public void holdBack(Function<String, CompletableFuture<Void>> untilHeard) {
         heard = untilHeard;
     }
 
-    /** Done once this node may take part with the peer. */
+    /** Completes when Raft traffic with the peer may begin, see {@link #holdBack}. */
     public CompletableFuture<Void> heard(ByteString peer) {
         return heard.apply(peer.toStringUtf8());
     }

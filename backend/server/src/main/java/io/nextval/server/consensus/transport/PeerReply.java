@@ -3,12 +3,12 @@ package io.nextval.server.consensus.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A caller that waits for the reply to one call. Called once, on the connection's event loop. */
+/** The callback for one call. One method is called once, on the connection's event loop. */
 public interface PeerReply {
 
-    /** The reply's message; the bytes are only valid during the call. */
+    /** Handles the reply. The buffer is valid only until this method returns. */
     void received(ByteBuffer message) throws IOException;
 
-    /** There will be no reply. */
+    /** Reports that the call has failed, and that no reply will follow. */
     void failed(IOException cause);
 }

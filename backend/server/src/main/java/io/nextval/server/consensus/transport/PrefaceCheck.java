@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 
-/** Lets through who begins as a node does, and closes on anybody else. */
+/** Closes an incoming connection unless it begins with the preface of the peer protocol. */
 public final class PrefaceCheck extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(PrefaceCheck.class);
     private static final byte TLS_HANDSHAKE = 22;
