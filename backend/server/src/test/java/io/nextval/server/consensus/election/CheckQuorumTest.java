@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A leader loses one follower, then the other. Ratis itself would go on for twenty minutes. */
+/** A leader loses one follower, then the other. Ratis alone would keep it for twenty minutes. */
 @Timeout(60)
 class CheckQuorumTest {
     private static final int PATIENT_MILLIS = 60_000;
@@ -20,8 +20,8 @@ class CheckQuorumTest {
     @TempDir Path directory;
 
     @Test
-    @SuppressWarnings("try") // two followers end early
-    void aLeaderGivesUpWhenItHasNoMajorityAndNotBefore() throws Exception {
+    @SuppressWarnings("try") // two followers close early
+    void aLeaderStepsDownOnlyWhenItHasNoQuorum() throws Exception {
         try (PlayedFollower n2 = new PlayedFollower();
                 PlayedFollower n3 = new PlayedFollower();
                 LiveLeader leader =
@@ -31,13 +31,13 @@ class CheckQuorumTest {
             leader.awaitReady();
 
             n2.close();
-            await("it was alone with n3 for longer than it may be without a majority")
+            await("n1 keeps leading with n3, for longer than the quorum timeout")
                     .during(Duration.ofSeconds(4))
                     .atMost(Duration.ofSeconds(10))
                     .until(leader::leads);
             n3.close();
 
-            await("it gives up").atMost(Duration.ofSeconds(30)).until(() -> !leader.leads());
+            await("n1 steps down").atMost(Duration.ofSeconds(30)).until(() -> !leader.leads());
         }
     }
 }

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/** A leader is heard of once and never again. Ratis itself would wait for ten minutes. */
+/** A leader sends one message and then falls silent. Ratis alone would wait for ten minutes. */
 @Timeout(60)
 class LeaderSilenceDetectorTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -26,7 +26,7 @@ class LeaderSilenceDetectorTest {
     @TempDir Path directory;
 
     @Test
-    void aMemberTakesTheLeadWhenTheOthersHearNothingEither() throws Exception {
+    void aVoterBecomesLeaderWhenAQuorumHearsNoLeader() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
             assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
@@ -58,7 +58,7 @@ class LeaderSilenceDetectorTest {
     }
 
     @Test
-    void aMemberCampaignsAfterTheElectionThatItVotedInHasFailed() throws Exception {
+    void aVoterCampaignsAfterTheElectionThatItVotedInHasFailed() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
             assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
@@ -70,7 +70,7 @@ class LeaderSilenceDetectorTest {
     }
 
     @Test
-    void aMemberCampaignsWithoutAnEntryOfTheSilentLeader() throws Exception {
+    void aVoterCampaignsWithoutAnEntryFromTheSilentLeader() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
             assertThat(n1.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
@@ -93,7 +93,7 @@ class LeaderSilenceDetectorTest {
     }
 
     @Test
-    void aLeaderThatOthersHearOfIsLeftAlone() throws Exception {
+    void startsNoElectionWhileTheOtherVotersRefuseThePreVote() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
             n3.keepVote();
@@ -106,7 +106,7 @@ class LeaderSilenceDetectorTest {
     }
 
     @Test
-    void aMemberThatHasOnlyReceivedASnapshotGrantsPreVotesToo() throws Exception {
+    void aVoterThatHasOnlyReceivedASnapshotGrantsPreVotesToo() throws Exception {
         try (PlayedFollower n3 = new PlayedFollower();
                 LiveFollower n1 = follower(n3)) {
             n3.keepVote();

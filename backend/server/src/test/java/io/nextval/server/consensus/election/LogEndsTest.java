@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 
-/** n1, n2 and n3 find out who stands, after n4 or nobody else is lost. */
+/** The remaining voters decide which of them campaigns after their leader has exited. */
 @Timeout(30)
 class LogEndsTest {
     private static final TermIndex OLDER = TermIndex.valueOf(3, 999);
@@ -43,14 +43,14 @@ class LogEndsTest {
 
     @Test
     void exactlyOneOfSeveralWithTheSameLogIsFirst() {
-        List<String> members = List.of("n1", "n2", "n3", "n4");
+        List<String> voters = List.of("n1", "n2", "n3", "n4");
         long first =
-                members.stream()
+                voters.stream()
                         .filter(
                                 self -> {
                                     LogEnds ends = ends(new Candidate(self, LAST), List.of());
                                     ends.gone("n5");
-                                    members.stream()
+                                    voters.stream()
                                             .filter(other -> !other.equals(self))
                                             .forEach(other -> ends.told(other, LAST));
                                     return ends.first();
@@ -59,9 +59,9 @@ class LogEndsTest {
         assertThat(first).isEqualTo(1);
     }
 
-    /** Who answers may not have read all that the leader had sent. */
+    /** The sender of a reply may not yet have read everything that the leader sent. */
     @Test
-    void anAnswerDoesNotCountBeforeItsMemberHasTold() {
+    void aReplyDoesNotReplaceTheVotersAnnouncement() {
         LogEnds ends = ends(new Candidate("n1", LAST), List.of("n2", "n3"));
         ends.gone("n3");
         ends.answered("n2", OLDER);
@@ -75,7 +75,7 @@ class LogEndsTest {
     }
 
     @Test
-    void nobodyIsFirstWithoutAMajority() {
+    void noVoterIsFirstWithoutAQuorum() {
         LogEnds ends = ends(new Candidate("n1", LAST), List.of("n2", "n3"));
         ends.gone("n2");
         ends.gone("n3");

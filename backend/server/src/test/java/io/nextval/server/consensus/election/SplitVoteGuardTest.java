@@ -14,20 +14,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Three members that stand at once ask each other for their votes, in any order. */
+/** Three simultaneous candidates request each other's pre-votes, in any order. */
 @Timeout(30)
 class SplitVoteGuardTest {
     private static final TermIndex LAST = TermIndex.valueOf(3, 1_000);
 
     private final Random random = new Random(Seed.next("rivals"));
 
-    /** Who would be voted for by a majority, with each question answered in random order. */
+    /** The candidates that get a quorum of pre-votes, when the requests arrive in random order. */
     private List<SplitVoteGuard.Candidate> agreedTo(
-            RaftGroupId group, List<SplitVoteGuard.Candidate> members) {
-        List<SplitVoteGuard> minds = members.stream().map(member -> new SplitVoteGuard()).toList();
+            RaftGroupId group, List<SplitVoteGuard.Candidate> voters) {
+        List<SplitVoteGuard> guards = voters.stream().map(voter -> new SplitVoteGuard()).toList();
         List<int[]> questions = new ArrayList<>();
-        for (int asking = 0; asking < members.size(); asking++) {
-            for (int asked = 0; asked < members.size(); asked++) {
+        for (int asking = 0; asking < voters.size(); asking++) {
+            for (int asked = 0; asked < voters.size(); asked++) {
                 if (asked != asking) {
                     questions.add(new int[] {asking, asked});
                 }
@@ -36,31 +36,29 @@ class SplitVoteGuardTest {
         Collections.shuffle(questions, random);
         List<SplitVoteGuard.Candidate> agreed = new ArrayList<>();
         for (int[] question : questions) {
-            SplitVoteGuard.Candidate asking = members.get(question[0]);
-            if (minds.get(question[1]).agrees(group, members.get(question[1]), asking)) {
+            SplitVoteGuard.Candidate asking = voters.get(question[0]);
+            if (guards.get(question[1]).agrees(group, voters.get(question[1]), asking)) {
                 agreed.add(asking);
             }
         }
         return agreed.stream().distinct().toList();
     }
 
-    /** So two vote for themselves at most, and the third decides. */
+    /** So at most two candidates vote for themselves, and the third voter decides. */
     @Test
-    void oneOfThreeNeverStandsAndTheFirstAlwaysDoes() {
+    void theFirstOfThreeAlwaysWinsThePreVoteAndTheLastNeverDoes() {
         for (int i = 0; i < 500; i++) {
             RaftGroupId group = RaftGroupId.randomId();
-            List<SplitVoteGuard.Candidate> members =
+            List<SplitVoteGuard.Candidate> voters =
                     List.of(
                             new SplitVoteGuard.Candidate("n1", LAST),
                             new SplitVoteGuard.Candidate("n2", LAST),
                             new SplitVoteGuard.Candidate("n3", LAST));
             List<SplitVoteGuard.Candidate> order =
-                    members.stream()
+                    voters.stream()
                             .sorted((a, b) -> SplitVoteGuard.precedes(group, a, b) ? -1 : 1)
                             .toList();
-            assertThat(agreedTo(group, members))
-                    .contains(order.get(0))
-                    .doesNotContain(order.get(2));
+            assertThat(agreedTo(group, voters)).contains(order.get(0)).doesNotContain(order.get(2));
         }
     }
 

@@ -25,7 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What the log says of sequences that near their ends. */
+/** The log warnings for sequences that are close to exhaustion. */
 @Timeout(60)
 class ExhaustionWarningsTest {
     private static final SequenceDefinition INT =
@@ -47,7 +47,7 @@ class ExhaustionWarningsTest {
     }
 
     @Test
-    void saysHowLongItLastsAndWhatToDo() {
+    void reportsTheTimeLeftAndARemedy() {
         assertThat(ExhaustionWarnings.text(info("orders", INT, 1_932_735_283, 10_000)))
                 .isEqualTo(
                         "sequence shop.orders has used 90 % of its numbers; 214748364 are left,"
@@ -91,7 +91,7 @@ class ExhaustionWarningsTest {
     }
 
     @Test
-    void writesEachOnOneLineWhateverItsName() {
+    void escapesLineBreaksInASequenceName() {
         new ExhaustionWarnings(() -> nanos).tell(List.of(info("a\nb\" {}", INT, 2_000_000_000, 0)));
         assertThat(lines.list).hasSize(1);
         assertThat(lines.list.get(0).getLevel()).isEqualTo(Level.WARN);
@@ -100,7 +100,7 @@ class ExhaustionWarningsTest {
     }
 
     @Test
-    void namesSomeOfAFlood() {
+    void limitsTheWarningsPerHour() {
         ExhaustionWarnings warnings = new ExhaustionWarnings(() -> nanos);
         List<SequenceInfo> many = Collections.nCopies(16, info("s", INT, 2_000_000_000, 0));
         for (int i = 0; i < 100; i++) {

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingDeque;
 
-/** Reads of a group whose log moves when the test says so. */
+/** Linearizable reads of a group whose log entries the test applies. */
 @Timeout(60)
 final class LinearizableReadsTest {
-    /** What a read is told that waited for long, on a machine that does something else. */
+    /** The error of a read that times out, which can happen on a busy machine. */
     private static final String TOO_SLOW =
             "group 3 did not answer within 5 s; check that a quorum of its voters is running";
 
@@ -37,13 +37,13 @@ final class LinearizableReadsTest {
         return reads.read(GroupState::group);
     }
 
-    /** The entry that was sent last is applied. */
+    /** Applies the entry that was proposed last. */
     private void apply() {
         reads.applied(new Batch(1, List.of(log.getLast())), state);
     }
 
     @Test
-    void refusesReadsBeyondThoseThatMayWait() {
+    void refusesReadsWhenTheQueueIsFull() {
         List<CompletableFuture<Integer>> taken = new ArrayList<>(List.of(read()));
         for (int i = 0; i < ServerLimits.READS_WAITING.value(); i++) {
             taken.add(read());
@@ -59,7 +59,9 @@ final class LinearizableReadsTest {
         assertThat(outcomes).isNotEmpty().isSubsetOf("3", TOO_SLOW);
     }
 
-    /** A stranger who begins a login causes a read, so a read must not cost a thread. */
+    /**
+     * An unauthenticated client causes a read with each login, so a read must not cost a thread.
+     */
     @Test
     void answersReadsOnAFewThreads() {
         Set<Thread> threads = new HashSet<>();

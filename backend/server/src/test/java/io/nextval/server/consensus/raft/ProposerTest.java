@@ -95,7 +95,7 @@ class ProposerTest {
     }
 
     @Test
-    void sendsALoneRequestAtOnce() throws InterruptedException {
+    void sendsASingleRequestAtOnce() throws InterruptedException {
         proposer.lead(0);
         Request request = offer();
         Entry entry = entry();
@@ -105,7 +105,7 @@ class ProposerTest {
     }
 
     @Test
-    void gathersRequestsInOrderWhileEntriesAreInFlight() throws InterruptedException {
+    void batchesRequestsInOrderWhileEntriesAreInFlight() throws InterruptedException {
         proposer.lead(0);
         List<Entry> inFlight = new ArrayList<>();
         for (int i = 0; i < Proposer.IN_FLIGHT_MAX; i++) {
@@ -135,7 +135,7 @@ class ProposerTest {
     }
 
     @Test
-    void tellsTheWaitingOnesWhenItStopsLeading() throws InterruptedException {
+    void refusesQueuedRequestsWhenItStopsLeading() throws InterruptedException {
         proposer.lead(0);
         for (int i = 0; i < Proposer.IN_FLIGHT_MAX; i++) {
             offer();
@@ -148,7 +148,7 @@ class ProposerTest {
     }
 
     @Test
-    void tellsTheWaitingOnesWhenTheNodeCloses() throws InterruptedException {
+    void refusesQueuedRequestsWhenTheNodeCloses() throws InterruptedException {
         proposer.lead(0);
         for (int i = 0; i < Proposer.IN_FLIGHT_MAX; i++) {
             offer();
@@ -174,7 +174,7 @@ class ProposerTest {
     }
 
     @Test
-    void saysNoOnlyOfWhatDidNotGetIntoTheLog() throws InterruptedException {
+    void reportsARefusalOnlyIfTheEntryIsNotInTheLog() throws InterruptedException {
         proposer.lead(0);
         Request logged = offer();
         entry().batch().lost();
@@ -185,7 +185,7 @@ class ProposerTest {
     }
 
     @Test
-    void refusesWhatIsTooMuchAndServesTheRest() throws InterruptedException {
+    void refusesRequestsOnlyWhileTheQueueIsFull() throws InterruptedException {
         proposer.lead(0);
         List<Entry> inFlight = new ArrayList<>();
         for (int i = 0; i < Proposer.IN_FLIGHT_MAX; i++) {

@@ -47,9 +47,12 @@ class SnapshotFilesTest {
         assertThat(Objects.requireNonNull(reopened().load()).at()).isEqualTo(NEWER);
     }
 
-    /** Ratis asks with each request of a leader, and its search fails if it meets a first save. */
+    /**
+     * Ratis calls this for each request from a leader, and its own search fails if it races with
+     * the first save.
+     */
     @Test
-    void tellsOfTheLatestSnapshotWithoutLookingIntoTheDirectory() throws IOException {
+    void reportsTheLatestSnapshotWithoutListingTheDirectory() throws IOException {
         SnapshotFiles files = open(RaftStorage.StartupOption.FORMAT);
         reopened().write(state(), OLDER);
         assertThat(files.getLatestSnapshot()).isNull();
@@ -78,7 +81,7 @@ class SnapshotFilesTest {
 
     /** As after a kill between the two files: nothing relies on that snapshot yet. */
     @Test
-    void aSnapshotWhoseChecksumWasNeverWrittenIsNotInTheWay() throws IOException {
+    void ignoresASnapshotWhoseChecksumWasNeverWritten() throws IOException {
         SnapshotFiles files = open(RaftStorage.StartupOption.FORMAT);
         Path checksum =
                 MD5FileUtil.getDigestFileForFile(
@@ -95,7 +98,7 @@ class SnapshotFilesTest {
     }
 
     @Test
-    void removesWhatABrokenOffTransferAndAKilledSaveHaveLeft() throws IOException {
+    void removesTheFilesOfAnInterruptedTransferOrSave() throws IOException {
         open(RaftStorage.StartupOption.FORMAT).write(state(), OLDER);
         Path group = directory.resolve("group");
         Path part = group.resolve("tmp/snapshot-" + UUID.randomUUID() + "/snapshot.2_20");

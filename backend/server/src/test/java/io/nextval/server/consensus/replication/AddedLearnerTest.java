@@ -13,14 +13,14 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 
-/** The leader that has added a learner treats it like any other member. */
+/** A leader that has added a learner treats it like any other follower. */
 @Timeout(60)
 final class AddedLearnerTest {
     @TempDir Path directory;
 
-    /** The node refuses this leader's entries, so it stays behind until there is an election. */
+    /** The learner refuses this leader's entries, so it would lag until the next election. */
     @Test
-    void theLeaderStepsDownForItsHigherTerm() throws Exception {
+    void theLeaderStepsDownWhenTheLearnerHasAHigherTerm() throws Exception {
         try (PlayedFollower voters = new PlayedFollower().confirmAll();
                 PlayedFollower added = new PlayedFollower().confirmAll();
                 LiveLeader leader =
@@ -37,12 +37,12 @@ final class AddedLearnerTest {
 
     @Test
     void itStillGetsEntriesAfterAnotherNodeFailedToJoin() throws Exception {
-        try (PlayedFollower members = new PlayedFollower().confirmAll();
+        try (PlayedFollower followers = new PlayedFollower().confirmAll();
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 LiveLeader leader =
-                        new LiveLeader(directory, 1_000, members.port(), members.port())) {
+                        new LiveLeader(directory, 1_000, followers.port(), followers.port())) {
             leader.awaitReady();
-            assertThat(leader.addLearner("n4", members.port())).isTrue();
+            assertThat(leader.addLearner("n4", followers.port())).isTrue();
 
             assertThat(leader.addLearner("n5", silent.getLocalPort())).isFalse();
 

@@ -22,7 +22,7 @@ import java.nio.file.Files;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-/** The least state that a group can have: which entry was applied last. */
+/** A minimal state machine, which records only the last applied entry. */
 public final class EntryCount extends BaseStateMachine {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final CompletableFuture<Void> disk;
@@ -33,7 +33,7 @@ public final class EntryCount extends BaseStateMachine {
         this(CompletableFuture.completedFuture(null));
     }
 
-    /** With a log that writes nothing to the disk before this is done. */
+    /** Creates a state machine whose log completes no fsync until {@code disk} completes. */
     public EntryCount(CompletableFuture<Void> disk) {
         this.disk = disk;
     }

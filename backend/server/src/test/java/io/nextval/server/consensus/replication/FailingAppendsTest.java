@@ -24,7 +24,7 @@ class FailingAppendsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     @Test
-    void aSuccessOrAQuietTimeStartsTheCountAgain() {
+    void aSuccessOrAPauseResetsTheFailureCount() {
         FailingAppends appends = new FailingAppends();
         for (int second = 0; second < 30; second++) {
             assertThat(appends.failed(second * SECOND)).isFalse();

@@ -84,7 +84,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void aTruncatedConfigurationEnds() throws IOException {
+    void aTruncatedConfigurationNoLongerApplies() throws IOException {
         disk.complete(null);
         send(2, null, -1, voters(1, 0, THREE), voters(2, 1, "n2 n3"));
         assertThat(n1.info().isListener()).isTrue();
@@ -207,7 +207,7 @@ class FollowerLogTest {
         return n1.entries(term, index, 1).getEntries(0);
     }
 
-    /** The others of n1 to n4 are learners. */
+    /** A configuration entry with these voters. The other nodes of n1 to n4 are learners. */
     private static LogEntryProto voters(long term, long index, String voters) {
         RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
         Stream.of(FOUR.split(" ", -1))

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Requests that other nodes forward to a real leader, whose followers are played. */
+/** Requests that other nodes forward to a real leader, whose followers the test simulates. */
 @Timeout(60)
 final class ForwardedRequestsTest {
     private static final int LIMIT_MILLIS = 20_000;
@@ -76,7 +76,7 @@ final class ForwardedRequestsTest {
     }
 
     @Test
-    void aNodeThatDoesNotLeadSaysSo() throws Exception {
+    void aNodeThatIsNotTheLeaderRefusesTheRequest() throws Exception {
         try (PlayedFollower n2 = new PlayedFollower();
                 PlayedFollower n3 = new PlayedFollower()) {
             n2.keepVote();

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 /** A real follower, n1, gets entries from the test, which plays its leader n2. */
 @Timeout(60)
 class IncomingEntriesTest {
-    /** Done when the disk of the follower takes entries. */
+    /** The follower's fsyncs wait until this completes. */
     private final CompletableFuture<Void> disk = new CompletableFuture<>();
 
     @TempDir Path directory;
@@ -47,10 +47,10 @@ class IncomingEntriesTest {
         follower.close();
     }
 
-    /** Ratis' queue to the disk has room for 4,096, and one event loop serves all groups. */
+    /** Ratis' write queue holds 4,096 entries, and one event loop serves all groups. */
     @Test
-    void thePortServesOthersWhileTheDiskLagsBehind() throws IOException {
-        follower.append(1, 0, 0); // from here on it follows
+    void thePortServesOtherCallsWhileTheDiskIsStalled() throws IOException {
+        follower.append(1, 0, 0); // n1 now follows n2
         int requests = 10;
         int entriesEach = 500;
         CompletableFuture<AppendEntriesReplyProto> last = new CompletableFuture<>();
@@ -113,9 +113,9 @@ class IncomingEntriesTest {
                         LiveFollower.LIMIT_MILLIS);
     }
 
-    /** A directory is where the file with the new term is to be written. */
+    /** A directory blocks the path of the file to which Ratis writes the new term. */
     @Test
-    void goesOnAfterAFaultThatPasses() throws IOException {
+    void acceptsEntriesAgainAfterATransientFailure() throws IOException {
         disk.complete(null);
         assertThat(follower.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
         Path obstacle = follower.directory().resolve("current/raft-meta.tmp");
@@ -128,7 +128,7 @@ class IncomingEntriesTest {
     }
 
     @Test
-    void confirmsNoEntriesOfALogThatCanNotBeWritten() throws IOException {
+    void acknowledgesNoEntriesAfterTheLogHasFailed() throws IOException {
         disk.complete(null);
         assertThat(follower.append(1, 0, 1)).isEqualTo(AppendResult.SUCCESS);
 

@@ -41,7 +41,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Ratis' server with our transport, the leader of a group whose followers are played. */
+/** A real Ratis server with Nextval's transport. It leads a group of simulated followers. */
 public final class LiveLeader implements Closeable {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final TimeDuration QUIET = TimeDuration.valueOf(10, TimeUnit.MINUTES);
@@ -56,8 +56,8 @@ public final class LiveLeader implements Closeable {
     private long calls;
 
     /**
-     * @param timeoutMillis after which a connection without answers is given up
-     * @param n2 the port of a follower on this machine, as {@code n3}
+     * @param timeoutMillis the time without a reply after which a connection is reset
+     * @param n2 the loopback port of a follower; likewise {@code n3}
      */
     public LiveLeader(Path directory, int timeoutMillis, int n2, int n3) throws IOException {
         Parameters parameters = PeerRpcType.parameters(ServerTls.OFF, port);
@@ -83,7 +83,8 @@ public final class LiveLeader implements Closeable {
     }
 
     /**
-     * No heartbeat and no election comes in between, and each entry has its own part of the log.
+     * Long timeouts keep Ratis' heartbeats and elections out of the test, and each entry gets its
+     * own log segment.
      */
     private static RaftProperties properties(Path directory, int timeoutMillis) {
         RaftProperties p = new RaftProperties();
@@ -95,7 +96,7 @@ public final class LiveLeader implements Closeable {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, millis(200));
         RaftServerConfigKeys.Rpc.setRequestTimeout(p, millis(timeoutMillis));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, QUIET);
-        // Ratis takes a new node to have been silent for one election timeout already.
+        // Ratis assumes that a new node has already been silent for one election timeout.
         RaftServerConfigKeys.setStagingTimeout(p, QUIET.add(QUIET).add(millis(3_000)));
         RaftServerConfigKeys.Log.setLogMetadataEnabled(p, false);
         RaftServerConfigKeys.Log.setSegmentSizeMax(p, SizeInBytes.valueOf(1));
@@ -110,7 +111,7 @@ public final class LiveLeader implements Closeable {
         return TimeDuration.valueOf(n, TimeUnit.MILLISECONDS);
     }
 
-    /** How far the appender for a follower is, as its log lines say it. */
+    /** The progress of a follower's appender, in the format of its log messages. */
     String progress(String follower) {
         PipelinedAppender appender = appenders.get(follower);
         return appender == null ? "no appender" : appender.progress();
@@ -131,8 +132,8 @@ public final class LiveLeader implements Closeable {
     }
 
     /**
-     * Writes entries up to this one, each in a turn of the event loop as the proposer does, and the
-     * appenders have a turn between any two.
+     * Writes entries up to this index. Each is a separate task on the event loop, as in the
+     * proposer, so the appenders run between any two.
      */
     void writeTo(long last) throws InterruptedException {
         CountDownLatch written = new CountDownLatch(1);
@@ -204,7 +205,7 @@ public final class LiveLeader implements Closeable {
         return division.getRaftLog().getNextIndex() - 1;
     }
 
-    /** Saves the state, and drops from the log what it stands for. */
+    /** Takes a snapshot, and waits until the entries that it covers are purged from the log. */
     void snapshot() throws IOException {
         RaftClientReply reply =
                 server.snapshotManagement(
@@ -213,7 +214,7 @@ public final class LiveLeader implements Closeable {
         if (!reply.isSuccess()) {
             throw new IOException(reply.getException());
         }
-        await("the log begins behind entry 1")
+        await("the log begins after entry 1")
                 .atMost(LIMIT)
                 .until(() -> division.getRaftLog().getStartIndex() > 1);
     }

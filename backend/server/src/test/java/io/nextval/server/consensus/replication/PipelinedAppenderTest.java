@@ -28,8 +28,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tells the stories in {@code appender.txt} with a real leader, over real connections to followers
- * that are played line by line. A line that comes out otherwise ends its story.
+ * Runs the scenarios in {@code appender.txt} with a real leader, over real connections to scripted
+ * followers. A scenario ends at the first line whose outcome differs.
  */
 @Timeout(60)
 final class PipelinedAppenderTest {
@@ -38,7 +38,7 @@ final class PipelinedAppenderTest {
     private static final List<CompletableFuture<Void>> ends = new ArrayList<>();
 
     /**
-     * @param lines what is done, and behind a bar how far the appender is then
+     * @param lines each has an action and, optionally after a bar, the appender's expected progress
      */
     record Story(String title, int timeoutMillis, List<String> lines) {
         @Override
@@ -76,13 +76,13 @@ final class PipelinedAppenderTest {
 
     @ParameterizedTest
     @MethodSource("stories")
-    void happensAsItIsTold(Story story) throws Exception {
+    void followsTheScenario(Story story) throws Exception {
         PlayedFollower n2 = new PlayedFollower();
         PlayedFollower n3 = new PlayedFollower();
         Path own = Files.createTempDirectory(directory, "n1");
         LiveLeader leader = new LiveLeader(own, story.timeoutMillis, n2.port(), n3.port());
         try {
-            // the first answer commits the entry that each leader begins with, so n3 is not spare
+            // n3's reply commits the leader's first entry, so n3 is not spare.
             n3.next();
             n3.confirm(0);
             leader.awaitReady();
@@ -100,7 +100,7 @@ final class PipelinedAppenderTest {
                 }
             }
             assertThat(String.join("\n", happened)).isEqualTo(String.join("\n", story.lines));
-            assertThat(n3.hasNext()).as("n3 gets more than is told").isFalse();
+            assertThat(n3.hasNext()).as("n3 has an unexpected request").isFalse();
         } finally {
             ends.add(CompletableFuture.runAsync(() -> closeAll(leader, n2, n3)));
         }
@@ -116,13 +116,13 @@ final class PipelinedAppenderTest {
         }
     }
 
-    /** Leaders take a second to close, in which the next stories are told. */
+    /** A leader takes a second to close, so the next scenarios run meanwhile. */
     @AfterAll
     static void end() {
         CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new)).join();
     }
 
-    /** Returns a line as it came out. */
+    /** Runs a line, and returns it with the actual outcome. */
     private static String tell(String line, LiveLeader leader, PlayedFollower follower)
             throws Exception {
         int bar = line.indexOf('|');
@@ -134,7 +134,7 @@ final class PipelinedAppenderTest {
         return "%-44s| %s".formatted(came, progress(leader, "n3", expected));
     }
 
-    /** How far the appender is, once that is what is expected, or else in the end. */
+    /** Waits for the expected progress and returns it; after a timeout, returns the actual one. */
     private static String progress(LiveLeader leader, String follower, String expected) {
         try {
             await().atMost(LIMIT)
@@ -146,7 +146,7 @@ final class PipelinedAppenderTest {
         }
     }
 
-    /** Does what a line says; returns what it should have said. */
+    /** Performs a line's action, and returns a line that describes what actually happened. */
     private static String play(String line, LiveLeader leader, PlayedFollower follower)
             throws Exception {
         String name = line.substring(0, 2);

@@ -12,9 +12,9 @@ import org.apache.ratis.server.leader.LogAppender;
 
 import java.util.Map;
 
-/** The transport between nodes, which tells a test of the appenders that it makes. */
+/** The real transport, which also exposes the appenders that it creates to a test. */
 public final class WatchedRpcType implements RpcType {
-    /** Among Ratis' parameters, the map of appenders by follower. */
+    /** The key of the map from follower to appender in Ratis' parameters. */
     static final String APPENDERS = "appenders";
 
     /** Called by Ratis, by reflection. */

@@ -52,8 +52,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A real follower, n1, whose leader n2 a test plays, and which stands for election only if the
- * transport has it do so. n3 is the third member.
+ * A real follower, n1, for which the test acts as the leader n2. The third voter is n3. Ratis'
+ * election timer is too long to expire, so n1 campaigns only if the transport's detectors start an
+ * election.
  */
 public final class LiveFollower implements Closeable {
     public static final long LIMIT_MILLIS = 30_000;
@@ -68,8 +69,8 @@ public final class LiveFollower implements Closeable {
     private final PeerConnection leader;
 
     /**
-     * @param disk done when the disk takes entries
-     * @param n3 a port on this machine
+     * @param disk the follower's fsyncs wait until this completes
+     * @param n3 the loopback port of n3
      */
     public LiveFollower(Path storage, CompletableFuture<Void> disk, int n3) throws IOException {
         this(storage, disk, n3, RaftPeerRole.FOLLOWER, QUIET);
@@ -171,7 +172,7 @@ public final class LiveFollower implements Closeable {
         PeerRpcType.logFailed(server, group);
     }
 
-    /** Sends such {@link #entries} and waits for the answer. */
+    /** Sends the request that {@link #entries} builds, and waits for the reply. */
     public AppendResult append(long term, long first, int count) throws IOException {
         return leader.ask(
                         PeerCall.APPEND_ENTRIES,
@@ -181,7 +182,7 @@ public final class LiveFollower implements Closeable {
                 .getResult();
     }
 
-    /** Sends any entries, and does not wait. */
+    /** Sends the given entries without waiting for the reply. */
     public CompletableFuture<AppendResult> send(
             long term, @Nullable TermIndex previous, long commit, List<LogEntryProto> entries) {
         AppendEntriesRequestProto.Builder request =
@@ -208,7 +209,7 @@ public final class LiveFollower implements Closeable {
         return sendSnapshot(index, null);
     }
 
-    /** The same with a configuration entry. */
+    /** Sends a whole snapshot with a configuration entry. */
     public CompletableFuture<InstallSnapshotResult> sendSnapshot(
             long index, @Nullable LogEntryProto configuration) throws NoSuchAlgorithmException {
         FileChunkProto.Builder file =

@@ -22,7 +22,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A status request tells a node of the first release from a connection that broke. */
+/** A control request distinguishes a node of the first release from a broken connection. */
 @Timeout(60)
 final class PeerClientRpcTest {
     private static final RaftPeerId PEER = RaftPeerId.valueOf("n2");
@@ -69,7 +69,7 @@ final class PeerClientRpcTest {
         return ask();
     }
 
-    /** Closes the connection on so many questions, and answers all other calls. */
+    /** Closes the connection on this many control requests, and answers all other calls. */
     private void serve(int questions) {
         for (int dropped = 0; !port.isClosed(); dropped++) {
             try (Socket socket = port.accept()) {

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** One connection against a peer that is a plain socket: answers, refusals, silence, breaks. */
+/** A connection to a peer that is a plain socket: replies, errors, timeouts and disconnects. */
 @Timeout(60)
 final class PeerConnectionTest {
     private static final AppendEntriesReplyProto MESSAGE =
@@ -75,7 +75,7 @@ final class PeerConnectionTest {
     }
 
     @Test
-    void aRefusalIsATextAndLeavesTheConnectionOpen() throws Exception {
+    void anErrorReplyFailsItsCallAndLeavesTheConnectionOpen() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> refused = ask();
         try (Socket socket = accept()) {
             long call = readCall(socket);
@@ -94,7 +94,7 @@ final class PeerConnectionTest {
     }
 
     @Test
-    void aBrokenConnectionFailsWhatWaitsAndIsOpenedAgain() throws Exception {
+    void aBrokenConnectionFailsPendingCallsAndIsReopened() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> lost = ask();
         try (Socket socket = accept()) {
             readCall(socket);
@@ -108,7 +108,7 @@ final class PeerConnectionTest {
     }
 
     @Test
-    void silenceEndsWithTheTimeoutAndBreaksTheConnection() throws Exception {
+    void aTimeoutClosesTheConnection() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> unanswered = ask();
         try (Socket socket = accept()) {
             readCall(socket);
@@ -120,14 +120,14 @@ final class PeerConnectionTest {
     }
 
     @Test
-    void aPeerThatIsNotThereIsLeftAloneForAMoment() throws Exception {
+    void backsOffAfterAFailedConnectionAttempt() throws Exception {
         peer.close();
         assertThatThrownBy(() -> ask(SECONDS_60)).hasMessageContaining("cannot be reached");
         assertThat(connection.worthTrying()).isFalse();
     }
 
     @Test
-    void aReplyThatNobodyWaitsForIsDropped() throws Exception {
+    void aReplyWithoutAPendingCallIsDropped() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> answered = ask();
         try (Socket socket = accept()) {
             long call = readCall(socket);

@@ -53,9 +53,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whatever comes in at the Raft port, in whatever pieces, each whole call is answered once, and
- * anything else ends the connection and nothing but that. The Raft server here has no groups and
- * refuses every call. The first byte of an input is the size of the pieces.
+ * For any bytes at the Raft port, however they are fragmented, each complete call gets one reply,
+ * and anything else only closes the connection. The Raft server here has no groups and refuses
+ * every call. The first byte of an input is the fragment size.
  */
 @Timeout(30)
 class PeerFramesFuzzTest {
@@ -66,13 +66,13 @@ class PeerFramesFuzzTest {
     private static PeerPort port;
 
     @BeforeAll
-    static void keepQuiet() throws IOException {
+    static void disableLoggingAndBind() throws IOException {
         LOG.setLevel(Level.OFF);
         port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
     }
 
     @AfterAll
-    static void speakAgain() {
+    static void restoreLoggingAndClose() {
         LOG.setLevel(null);
         port.close();
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The bytes between nodes: a node of another version must still understand them. */
+/** The wire format between nodes, which must stay compatible with other versions. */
 @Timeout(30)
 final class PeerFramesTest {
 
@@ -38,7 +38,7 @@ final class PeerFramesTest {
     }
 
     @Test
-    void anErrorIsATextThatIsCut() {
+    void aLongErrorMessageIsTruncated() {
         ByteBuf frame =
                 PeerFrames.error(
                         UnpooledByteBufAllocator.DEFAULT, 1, new IOException("x".repeat(5_000)));
@@ -50,7 +50,7 @@ final class PeerFramesTest {
     }
 
     @Test
-    void eachCallHasItsOwnNumberForEver() {
+    void callNumbersNeverChange() {
         assertThat(PeerCall.of(1)).isEqualTo(PeerCall.APPEND_ENTRIES);
         assertThat(PeerCall.of(2)).isEqualTo(PeerCall.REQUEST_VOTE);
         assertThat(PeerCall.of(3)).isEqualTo(PeerCall.INSTALL_SNAPSHOT);
@@ -78,7 +78,7 @@ final class PeerFramesTest {
     }
 
     @Test
-    void whoDoesNotBeginAsANodeIsDisconnectedWithTheFirstWrongByte() {
+    void closesTheConnectionAtTheFirstWrongByteOfThePreface() {
         EmbeddedChannel channel = new EmbeddedChannel(new PrefaceCheck());
         channel.writeInbound(Unpooled.copiedBuffer("NXV", StandardCharsets.US_ASCII));
         assertThat(channel.isOpen()).isTrue();
@@ -88,7 +88,7 @@ final class PeerFramesTest {
     }
 
     @Test
-    void framesFollowThePrefaceInAnyPieces() {
+    void decodesThePrefaceAndFramesFromSingleBytes() {
         EmbeddedChannel channel = new EmbeddedChannel(new PrefaceCheck());
         byte[] bytes = ByteBufUtil.decodeHexDump("4e58565201" + "00000002abcd" + "0000000101");
         for (byte b : bytes) {

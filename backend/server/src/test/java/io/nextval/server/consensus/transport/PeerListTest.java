@@ -10,12 +10,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 
-/** What a node says of its peers, as the text that another version must still understand. */
+/** The text format of a node's peer list, which must stay compatible with other versions. */
 @Timeout(30)
 final class PeerListTest {
 
     @Test
-    void aListIsAWordAndTheNodes() throws IOException {
+    void formatsAndParsesTheStatusAndThePeers() throws IOException {
         PeerList open = new PeerList(false, "n1=h1:7651,n2=[::1]:7651");
         assertThat(open.toText()).isEqualTo("open n1=h1:7651,n2=[::1]:7651");
         assertThat(PeerList.parse(open.toText())).isEqualTo(open);
@@ -25,7 +25,7 @@ final class PeerListTest {
     /** The text ends up in logs and messages, so it must be one line. */
     @ParameterizedTest
     @ValueSource(strings = {"", "open", "open ", "agreed n1=a:1\nERROR all is lost", "perhaps n1"})
-    void anythingElseIsRefused(String text) {
+    void refusesMalformedText(String text) {
         assertThatThrownBy(() -> PeerList.parse(text))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("malformed peer list");

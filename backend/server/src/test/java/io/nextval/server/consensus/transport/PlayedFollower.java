@@ -34,24 +34,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The other end of a leader's connection, where a test plays the follower: it votes for whoever
- * asks and agrees to what has no entries, and leaves to the test what is said to entries and
- * snapshots.
+ * A scripted follower at the other end of a leader's connection. By default it grants every vote
+ * and acknowledges heartbeats. The test decides the replies to entries and snapshots.
  */
 public final class PlayedFollower implements Closeable {
     private static final int LIMIT_SECONDS = 10;
     private static final int HEADER_BYTES = 9;
 
     /**
-     * What waits for the test's answer.
+     * A request that waits for the test's reply.
      *
-     * @param last the index of the last entry in it, or of the last that the snapshot stands for
+     * @param last the index of its last entry, or of the last entry that its snapshot covers
      * @param text as in {@code 3 to 5 after 2}
      */
     private record Request(
             Wire wire, RaftRpcRequestProto header, long term, long last, String text) {}
 
-    /** The place of an answer. */
+    /** The connection and the call to which a reply belongs. */
     private record Wire(Socket socket, int call, long number) {
         void reply(MessageLite message) throws IOException {
             synchronized (socket) {
@@ -67,10 +66,10 @@ public final class PlayedFollower implements Closeable {
     private final ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
     private final BlockingQueue<Request> arrived = new LinkedBlockingQueue<>();
 
-    /** What the test knows of and has not answered. */
+    /** The requests that {@link #next} has returned and the test has not answered. */
     private final List<Request> open = new ArrayList<>();
 
-    /** The last entry that the test said it has. */
+    /** The highest index that the test has acknowledged. */
     private volatile long confirmed = -1;
 
     private volatile @Nullable Socket connection;
@@ -98,28 +97,28 @@ public final class PlayedFollower implements Closeable {
         return port.getLocalPort();
     }
 
-    /** From here on it confirms entries by itself. */
+    /** From now on, acknowledges entries automatically. */
     public PlayedFollower confirmAll() {
         confirmsAll = true;
         return this;
     }
 
-    /** From here on it refuses leaders of earlier terms. */
+    /** From now on, refuses leaders of earlier terms. */
     public void enterTerm(long later) {
         term = later;
     }
 
-    /** From here on it votes for nobody. */
+    /** From now on, refuses all votes and pre-votes. */
     public void keepVote() {
         keepsVote = true;
     }
 
-    /** From here on its votes say that its log is empty. */
+    /** From now on, reports an empty log in its vote replies. */
     public void reportEmptyLog() {
         lastEntry = TermIndex.INITIAL_VALUE.toProto();
     }
 
-    /** Takes {@link #keepVote} back. */
+    /** Undoes {@link #keepVote}. */
     public void giveVote() {
         keepsVote = false;
     }
@@ -129,7 +128,7 @@ public final class PlayedFollower implements Closeable {
         beforePreVote = action;
     }
 
-    /** How often it was asked for its vote, or whether it would give it. */
+    /** The number of vote and pre-vote requests received. */
     public int votesAsked() {
         return votesAsked.get();
     }
@@ -149,12 +148,12 @@ public final class PlayedFollower implements Closeable {
         return snapshotConfiguration;
     }
 
-    /** Whether there is a request that the test has not asked for. */
+    /** Whether a request has arrived that {@link #next} has not returned yet. */
     public boolean hasNext() {
         return !arrived.isEmpty();
     }
 
-    /** Says to the request that ends with this entry that it has all up to there. */
+    /** Acknowledges the request that ends with this entry. */
     public void confirm(long last) throws IOException {
         Request request = take(last);
         confirmed = Math.max(confirmed, last);
@@ -169,7 +168,7 @@ public final class PlayedFollower implements Closeable {
         }
     }
 
-    /** Says to the request that ends with this entry that it wants another one. */
+    /** Refuses the request that ends with entry {@code last}, and asks for entry {@code wanted}. */
     public void refuse(long last, long wanted, long committed) throws IOException {
         answer(take(last), AppendResult.INCONSISTENCY, -1, wanted, committed);
     }
@@ -183,7 +182,7 @@ public final class PlayedFollower implements Closeable {
         throw new AssertionError("no request that waits ends with entry " + last);
     }
 
-    /** Ends the connection; what came by it is never answered. */
+    /** Closes the connection, and leaves its requests unanswered. */
     public void hangUp() throws IOException {
         open.clear();
         Socket current = connection;
@@ -287,19 +286,19 @@ public final class PlayedFollower implements Closeable {
                 .build();
     }
 
-    /** What reads or waits until a socket is closed. */
-    private interface Ear {
+    /** A task that reads from a socket, or accepts connections, until the socket is closed. */
+    private interface SocketTask {
         void listen() throws IOException;
     }
 
-    private static void start(Ear ear) {
+    private static void start(SocketTask task) {
         Thread thread =
                 new Thread(
                         () -> {
                             try {
-                                ear.listen();
+                                task.listen();
                             } catch (SocketException | EOFException e) {
-                                return; // one of the two has hung up
+                                return; // either side has closed the connection
                             } catch (IOException e) {
                                 throw new UncheckedIOException(e);
                             }

@@ -17,15 +17,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A real follower answers pre-votes by when it last heard its leader. Its Ratis timer never runs
- * out, as when the pre-votes that it grants keep restarting that timer.
+ * A real follower decides pre-votes by the time since it last heard from its leader. Its Ratis
+ * timer never expires, as happens when the pre-votes that it grants keep restarting that timer.
  */
 @Timeout(60)
 class PreVoteTest {
     @TempDir Path directory;
 
     @Test
-    void grantsThemWhileTheLeaderIsSilentUnlessTheCandidateLacksAnEntry() throws IOException {
+    void grantsPreVotesWhileTheLeaderIsSilentUnlessTheCandidateLacksAnEntry() throws IOException {
         try (LiveFollower follower =
                 new LiveFollower(directory, CompletableFuture.completedFuture(null), 1)) {
             follower.append(1, 0, 2);
