@@ -65,8 +65,8 @@ final class LimitTests {
                     "WaitingStatementsIT.refusesStatementsBeyondThoseThatMayWaitAndAnswersTheRest";
             case STATEMENT_CHARS ->
                     "ParserLimitsTest.statementOfTheGreatestLengthIsParsedAndALongerOneIsRefused";
-            case REQUESTS_PER_GROUP -> "ProposerTest.refusesWhatIsTooMuchAndServesTheRest";
-            case READS_WAITING -> "LinearizableReadsTest.refusesReadsBeyondThoseThatMayWait";
+            case REQUESTS_PER_GROUP -> "ProposerTest.refusesRequestsOnlyWhileTheQueueIsFull";
+            case READS_WAITING -> "LinearizableReadsTest.refusesReadsWhenTheQueueIsFull";
             case HELD_ANSWERS -> "HeldAnswersTest.takesNoMoreThanTheLimit";
             case VALUES_PER_REQUEST ->
                     "ForeignVersionsIT.givesOutNoMoreValuesInOneRequestThanTheLimit";
