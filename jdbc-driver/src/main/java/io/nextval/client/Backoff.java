@@ -9,7 +9,9 @@ final class Backoff {
 
     private int failures;
 
-    /** False, without pausing, if the time is up. */
+    /**
+     * Pauses before the next attempt. Returns false, without pausing, if the deadline has passed.
+     */
     boolean pause(Deadline deadline) {
         long left = deadline.leftNanos();
         if (left <= 0) {

@@ -29,7 +29,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** One cluster, as all connections of the JVM share it; got from {@link Clients}. Any thread. */
+/**
+ * The client of one cluster, obtained from {@link Clients} and shared by the JVM's connections that
+ * have the same settings. Thread-safe.
+ */
 public final class Client {
     private static final long OLDER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -40,7 +43,7 @@ public final class Client {
     private final Map<DatabaseKey, DatabaseUse> databases = new ConcurrentHashMap<>();
     private volatile boolean missed;
 
-    /** Before this time the cluster is not asked again whether it has older nodes. */
+    /** Until this time, {@link #createEach} assumes that the cluster still has older nodes. */
     private volatile long createEachFromNanos = System.nanoTime();
 
     private record DatabaseKey(String label, boolean owner) {}
@@ -59,17 +62,17 @@ public final class Client {
         return identities;
     }
 
-    /** What the text means, if that is remembered. No server is asked. */
+    /** Returns the cached plan of a statement, or null. Contacts no server. */
     public @Nullable PreparedProgram known(String schema, String sql) {
         return known(schema, sql, List.of());
     }
 
-    /** The same with these names of sequences in place of parameters. */
+    /** Returns the cached plan of a statement with these sequence names bound, or null. */
     public @Nullable PreparedProgram known(String schema, String sql, List<NameArgument> names) {
         return programs.get(schema, sql, names);
     }
 
-    /** What the text means; asked for once, as long as it is remembered. */
+    /** Returns the plan of a statement. A server compiles it unless it is cached. */
     public PreparedProgram compile(
             String schema, String sql, List<NameArgument> names, Deadline deadline)
             throws ClientException {
@@ -94,14 +97,17 @@ public final class Client {
         return prepared;
     }
 
-    /** Runs a command at its owner, once; or anything else as a query, at any node. */
+    /**
+     * Executes a command exactly once in the group that owns its slot, or any other statement as a
+     * query on any node.
+     */
     public Result execute(
             PreparedProgram prepared, List<@Nullable Object> parameters, Deadline deadline)
             throws ClientException {
         return execute(prepared, parameters, ZoneOffset.UTC, deadline);
     }
 
-    /** The same for a session in this time zone, in which a query reads and computes dates. */
+    /** Executes a statement for a session whose time zone, used for dates, is {@code zone}. */
     public Result execute(
             PreparedProgram prepared,
             List<@Nullable Object> parameters,
@@ -134,8 +140,9 @@ public final class Client {
     }
 
     /**
-     * Executes CREATE SEQUENCE statements one after the other, each once, until one cannot be done
-     * without an error or a notice; how many were. That is none if the cluster has older nodes.
+     * Executes CREATE SEQUENCE statements in order, each exactly once, and stops before the first
+     * that would cause an error or a notice. Returns how many were executed, which is 0 if the
+     * cluster has older nodes.
      *
      * @throws ClientException 08007 if any number of them may have been executed
      */
@@ -238,13 +245,16 @@ public final class Client {
         return new KeyCall(cluster, identities, prepared, text, deadline);
     }
 
-    /** What applications of a database have in common, see {@link DatabaseUse}. */
+    /** Returns the {@link DatabaseUse} that the connections for one database share. */
     public DatabaseUse database(String label, boolean owner) {
         return databases.computeIfAbsent(
                 new DatabaseKey(label, owner), key -> new DatabaseUse(this, label, owner));
     }
 
-    /** Runs a command, once, at the owner of a slot; of names without a schema there. */
+    /**
+     * Executes a command exactly once in the group that owns {@code slot}. Unqualified names refer
+     * to {@code schema}.
+     */
     Result command(int slot, String schema, String sql, Deadline deadline) throws ClientException {
         Frame reply = once(new CommandRequest(slot, schema, sql, List.of(), Execute.UTC), deadline);
         if (reply instanceof Result result) {
@@ -254,7 +264,7 @@ public final class Client {
     }
 
     /**
-     * Sets the sequence's last value, once; with {@code called} false it is the next value.
+     * Sets the sequence's last value exactly once, or its next value if {@code called} is false.
      *
      * @throws ClientException 08007 if it may or may not have been set
      */
@@ -272,7 +282,7 @@ public final class Client {
         return new SetOutcome(granted.sequenceId(), granted.notices());
     }
 
-    /** Returns when a node has shown a sign of life. */
+    /** Returns as soon as any node has answered a ping. */
     public void ping(long timeoutNanos) throws ClientException {
         boolean found = false;
         try {
@@ -287,10 +297,10 @@ public final class Client {
     }
 
     /**
-     * Returns at once while there is a connection to some node, unless the last ping got no answer;
-     * then as soon as one does.
+     * Checks that a node is reachable. Returns immediately if a connection is open and the last
+     * ping did not fail; otherwise waits for a node to answer a ping.
      *
-     * @throws ClientException 08001 with the reason why none can be reached
+     * @throws ClientException 08001 with the reason why no node is reachable
      */
     public void reach(long patienceNanos) throws ClientException {
         if (!missed && cluster.anyOpenLink() != null) {
@@ -308,7 +318,7 @@ public final class Client {
         }
     }
 
-    /** The version of a server that is connected, or empty. */
+    /** Returns the version of a connected server, or an empty string. */
     public String serverVersion() {
         for (Node node : cluster.nodes()) {
             Link link = node.openLink();

@@ -3,26 +3,26 @@ package io.nextval.client;
 import io.nextval.wire.Failure;
 import io.nextval.wire.Retry;
 
-/** What went wrong with a call: SQLSTATE, text, and whether the call may be repeated. */
+/** The failure of a call: its SQLSTATE, its message, and whether a retry is safe. */
 public final class ClientException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** No leader of a group answered in time; the connection is still good. */
+    /** No leader of a group answered in time; the connection remains usable. */
     public static final String NO_ANSWER = "NV001";
 
-    /** The same of a call that may have changed something else than drawn numbers. */
+    /** A call that changes state other than by drawing got no response; its outcome is unknown. */
     static final String MAYBE_DONE = "08007";
 
-    /** How the text of a call that was not answered ends, if it may have drawn numbers. */
+    /** The end of the message for an unanswered call that may have drawn numbers. */
     static final String PERHAPS_DRAWN = "outcome unknown: numbers may have been consumed";
 
-    /** The same for other calls. */
+    /** The end of the message for any other unanswered call that may have been executed. */
     static final String PERHAPS_EXECUTED = "outcome unknown: the statement may have been executed";
 
-    /** How the text of a call that was not answered ends, if it drew nothing. */
+    /** The end of the message for an unanswered call that drew no number. */
     static final String NOTHING_DRAWN = "no number was consumed";
 
-    /** The same for other calls. */
+    /** The end of the message for any other unanswered call that was not executed. */
     static final String NOTHING_DONE = "nothing was executed";
 
     private final String sqlState;
@@ -44,7 +44,7 @@ public final class ClientException extends Exception {
         this.position = failure.position();
     }
 
-    /** The same error for another of the callers that share its cause. */
+    /** Copies an error for another caller that it also affects. */
     public ClientException(ClientException shared) {
         this(
                 new Failure(
@@ -62,7 +62,7 @@ public final class ClientException extends Exception {
         initCause(cause);
     }
 
-    /** The same error with a text for the caller, at a place of the SQL text; 0 for none. */
+    /** Returns this error with another message, and a position in the SQL text (0 for none). */
     public ClientException at(String message, int place) {
         ClientException placed =
                 new ClientException(new Failure(sqlState, retry, message, detail, hint, place));
@@ -71,8 +71,8 @@ public final class ClientException extends Exception {
     }
 
     /**
-     * The same error as that of a larger whole, of which {@code done} was done before: it is not
-     * safe to repeat that, and the text does not say so.
+     * Returns this error as the failure of a larger operation that was partly executed, as {@code
+     * done} describes. The result does not claim that a retry is safe or that nothing was executed.
      */
     public ClientException after(String done) {
         String text = String.valueOf(getMessage());
@@ -99,10 +99,11 @@ public final class ClientException extends Exception {
     }
 
     /**
-     * The same error as that of a text with several statements.
+     * Returns this error as the failure of a text with several statements.
      *
-     * @param offset where in the text the one that failed begins
-     * @param done what was executed before it, or empty; then it is not safe to repeat the text
+     * @param offset where the failed statement begins in the text
+     * @param done describes what was executed before it, or is empty; if it is not empty, a retry
+     *     of the text is not safe
      */
     public ClientException within(int offset, String done) {
         boolean definite = retry == Retry.NEVER;

@@ -11,13 +11,13 @@ public final class ClientLimits {
     /** Longest SQL text or parameter that is sent, in characters; the servers' own cap. */
     public static final int SQL_CHARS_MAX = 65_536;
 
-    /** Longest SQL text whose program is kept, with the names bound in it. */
+    /** Longest SQL text whose plan is cached, including the sequence names bound in it. */
     static final int CACHED_SQL_CHARS_MAX = 8_192;
 
-    /** Programs kept per client; the least recently used one goes first. */
+    /** Plans cached per client; the least recently used one is evicted first. */
     static final int CACHED_PROGRAMS_MAX = 1_024;
 
-    /** Sequences that are kept per client although no program or statement uses them. */
+    /** Sequence handles that a client keeps even if no plan or statement uses them. */
     static final int SEQUENCES_MAX = 100_000;
 
     /** Outstanding calls of one client session, counted from the lowest unsettled one. */
@@ -38,12 +38,12 @@ public final class ClientLimits {
     /** Addresses of one host that are tried. */
     public static final int ADDRESSES_MAX = 16;
 
-    /** Fewest rounds of hashing that a server may ask for: fewer make a password easy to guess. */
+    /** Fewest SCRAM iterations that a server may request; fewer make a password easy to guess. */
     public static final int SCRAM_ITERATIONS_MIN = 4_096;
 
     /**
-     * Most rounds of hashing that a server may ask for, which take about half a second. A server
-     * takes no verifier with more.
+     * Most SCRAM iterations that a server may request, which take about half a second. Servers
+     * reject a verifier with more.
      */
     public static final int SCRAM_ITERATIONS_MAX = 600_000;
 
@@ -56,7 +56,7 @@ public final class ClientLimits {
     /** How long calls with a key rely on a sequence's id before they look it up again. */
     static final long RECENT_ID_NANOS = 60_000_000_000L;
 
-    /** After how long without news the topology is asked for. */
+    /** The interval at which the client polls the topology. */
     static final int TOPOLOGY_MILLIS = 30_000;
 
     private ClientLimits() {}

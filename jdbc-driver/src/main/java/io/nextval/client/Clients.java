@@ -15,8 +15,8 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The JVM's clients, one for each set of settings. A client is opened with its first lease and
- * closed a moment after its last one ends, so that opening and closing single connections in turn
- * does not cost a handshake each time. Any thread.
+ * closed shortly after its last lease ends, so that opening and closing one connection repeatedly
+ * does not cost a handshake each time. Thread-safe.
  */
 public final class Clients {
     private record Key(Set<Endpoint> endpoints, ClientSettings rest) {}
@@ -108,7 +108,7 @@ public final class Clients {
         shared.close();
     }
 
-    /** What the program calls itself makes no difference to what is shared. */
+    /** Connections share a client even if their application names differ. */
     private static Key key(ClientSettings settings) {
         return new Key(new HashSet<>(settings.endpoints()), settings.anonymous());
     }

@@ -39,8 +39,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * What the client knows of the cluster: nodes, groups, who leads them, and which group owns a slot.
- * All of it may be outdated, which costs a redirect and nothing else. Any thread.
+ * The client's view of the cluster: its nodes, groups and leaders, and the owner of each slot. Any
+ * of it may be outdated, which only costs a redirect. Thread-safe.
  */
 final class Cluster {
     private static final int CATALOG_GROUP = 0;
@@ -76,19 +76,19 @@ final class Cluster {
         return discovery;
     }
 
-    /** What is known now of which cluster it is. */
+    /** Returns what the client currently knows about the cluster's identity. */
     ClusterIdentity identity() {
         return ClusterIdentity.of(clusterId.get(), settings, nodes.values());
     }
 
-    /** Of what this server has answered to this client. */
+    /** Describes a server that has granted a block to this client. */
     BlockServer server(Peer peer) {
         return new BlockServer(peer, identity().assurance());
     }
 
     /**
-     * Whether what another client of the same cluster was given is as good as if this one had been
-     * given it.
+     * Returns whether this client may issue values that another client of the same cluster reserved
+     * on this server.
      */
     boolean trusts(BlockServer server) {
         boolean trusted = identity().trusts(server);
@@ -112,12 +112,12 @@ final class Cluster {
         return order;
     }
 
-    /** When an attempt must be done that begins now. */
+    /** Returns the deadline of a connection attempt that begins now. */
     long attemptDeadlineNanos() {
         return System.nanoTime() + settings.loginTimeoutMillis() * 1_000_000L;
     }
 
-    /** Opens a link until the deadline; only to a node of this cluster. */
+    /** Opens a link before the deadline. Rejects a node of another cluster. */
     Link open(Endpoint endpoint, InetAddress address, ConnectAttempt attempt, long deadlineNanos)
             throws IOException, ClientException {
         checkOpen();
@@ -138,8 +138,8 @@ final class Cluster {
     }
 
     /**
-     * Starts opening a link to a node at these endpoints, or else at one of the URL that is not
-     * known to lead to another node.
+     * Starts opening a link to a node. Tries the node's own endpoints, then those of the URL that
+     * are not known to lead to a connected node.
      */
     Race race(Node node, Race.Way way, Consumer<Link> winner) {
         Set<Endpoint> places = new LinkedHashSet<>(node.endpoints());
@@ -158,18 +158,20 @@ final class Cluster {
         return race;
     }
 
-    /** While there is no link to any node: why not, for each place that was tried last. */
+    /**
+     * Returns why each endpoint of the last failed race was unreachable; null if a link is open.
+     */
     @Nullable String unreachable() {
         return anyOpenLink() == null ? unreachable : null;
     }
 
-    /** When a race that starts now may end: lookups of names take time too. */
+    /** Returns the deadline of a race that starts now. It allows time for DNS lookups. */
     long raceLimitNanos(int places) {
         long most = 2_000_000L * settings.loginTimeoutMillis();
         return System.nanoTime() + most + places * Race.STAGGER_NANOS;
     }
 
-    /** The node that a link turned out to lead to. */
+    /** Attaches a link to the node that answered on it. */
     void adopt(Link link) {
         String id = link.welcome().nodeId();
         Node node = nodes.computeIfAbsent(id, key -> new Node(this, key, link.endpoint()));
@@ -216,9 +218,10 @@ final class Cluster {
     }
 
     /**
-     * Whom to ask: the group's leader if there is a hint, else its members in turn; or any node.
-     * Not the one that could not be reached last if there is another, and at first one that is
-     * connected.
+     * Chooses the node for an attempt: the group's presumed leader, unless it is unresponsive.
+     * Otherwise rotates through the group's voters, or through all nodes if there is no group. It
+     * prefers responsive nodes, then nodes other than {@code unreachable}, and in the first
+     * attempts connected nodes.
      */
     Node pick(@Nullable GroupRoute group, int attempt, @Nullable Node unreachable) {
         Node leader = group == null ? null : group.leader();
@@ -251,7 +254,7 @@ final class Cluster {
         return best;
     }
 
-    /** Takes the hint of a NOT_LEADER redirect from {@code from}. */
+    /** Applies the leader hint of a NOT_LEADER redirect from {@code from}. */
     void redirected(GroupRoute group, Node from, Redirect redirect, Deadline deadline) {
         String leaderId = redirect.leaderNodeId();
         if (!leaderId.isEmpty() && !nodes.containsKey(leaderId)) {
@@ -269,8 +272,9 @@ final class Cluster {
     }
 
     /**
-     * Takes note of a definite answer. One that says that the user is not known any more is true of
-     * all connections that are open: the next calls log in again, as whoever has the name now.
+     * Inspects a definite response. If it says that the user no longer exists, that applies to all
+     * open links, so they are retired. The next calls log in again, as the user that has the name
+     * then.
      */
     void answered(Link link, Frame reply) {
         if (reply instanceof Failure failure
@@ -297,7 +301,9 @@ final class Cluster {
         nodes.values().forEach(node -> node.close(cause));
     }
 
-    /** Takes in what a node says; nodes that the cluster has no more are forgotten. */
+    /**
+     * Applies a topology that a node has reported, and forgets nodes that have left the cluster.
+     */
     void learn(Topology topology) {
         List<Node> gone = new ArrayList<>();
         learning.lock();

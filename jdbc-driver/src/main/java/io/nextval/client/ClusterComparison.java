@@ -6,15 +6,15 @@ import io.nextval.client.connection.Peer;
 import java.io.IOException;
 
 /**
- * Finds out whether two clients of the JVM talk to one cluster, by connecting both to a node that
- * they have in common. Comparing addresses would not do: they may be translated on the way.
+ * Determines whether two clients in the JVM use the same cluster, by connecting both to one node.
+ * Comparing addresses is not sufficient, because of NAT.
  */
 final class ClusterComparison {
     private final Cluster one;
     private final Cluster other;
     private final Deadline deadline;
 
-    /** Whether an attempt to connect still goes on. */
+    /** Whether a connection attempt is still in progress. */
     private boolean undecided;
 
     private ClusterComparison(Cluster one, Cluster other, Deadline deadline) {
@@ -23,7 +23,10 @@ final class ClusterComparison {
         this.deadline = deadline;
     }
 
-    /** Returns when both were at one node, or when neither gets to where the other one is. */
+    /**
+     * Returns when both clients have connected to the same node, when neither can reach the other's
+     * nodes, or on timeout.
+     */
     static void run(Cluster one, Cluster other, Deadline deadline) {
         ClusterComparison comparison = new ClusterComparison(one, other, deadline);
         long end = System.nanoTime() + ClientLimits.COMPARISON_MILLIS * 1_000_000L;
@@ -35,7 +38,7 @@ final class ClusterComparison {
         } while (comparison.undecided && !deadline.isOver() && end - System.nanoTime() > 0);
     }
 
-    /** Connects a client to the nodes that another one has a link to. */
+    /** Connects {@code client} to the nodes that {@code connected} has a link to. */
     private boolean connect(Cluster client, Cluster connected) {
         for (Node there : connected.nodes()) {
             Node here = client.node(there.id());
@@ -51,7 +54,8 @@ final class ClusterComparison {
             Peer mine = here.link(deadline).peer();
             Peer theirs = there.link(deadline).peer();
             if (!areSame() && mine.incarnation().equals(theirs.incarnation())) {
-                // It has shown them two certificates, of which one may be outdated.
+                // The node presented a different key to each client; it may have renewed its
+                // certificate.
                 here.lookAgain(theirs);
                 there.lookAgain(mine);
                 Link unused = here.link(deadline);

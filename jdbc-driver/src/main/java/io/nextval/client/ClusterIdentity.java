@@ -17,20 +17,20 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * What a client knows about which cluster it talks to. The id alone proves nothing: a server can
- * claim any, and who starts a cluster from copied directories has two with the same. Numbers of the
- * one must never be handed out for the other.
+ * What a client knows about the identity of its cluster. The cluster id alone proves nothing: a
+ * server can claim any id, and a cluster that was started from copied data directories has the same
+ * id as the original. Numbers from one cluster must never be issued for the other.
  *
- * @param id what the nodes say
- * @param assurance what the client asks for
- * @param peers the servers that it has been connected to
+ * @param id the cluster id that the nodes report
+ * @param assurance how strongly the client verifies servers
+ * @param peers the servers that the client has connected to
  */
 record ClusterIdentity(@Nullable UUID id, Assurance assurance, Set<Peer> peers) {
     ClusterIdentity {
         peers = Set.copyOf(peers);
     }
 
-    /** Of a client with these settings, which knows these nodes. */
+    /** Returns the identity for a client with these settings and known nodes. */
     static ClusterIdentity of(@Nullable UUID id, ClientSettings settings, Collection<Node> nodes) {
         Set<Peer> peers = new HashSet<>();
         boolean loopback = true;
@@ -45,19 +45,20 @@ record ClusterIdentity(@Nullable UUID id, Assurance assurance, Set<Peer> peers) 
         return new ClusterIdentity(id, Assurance.of(settings, loopback), peers);
     }
 
-    /** Whether the nodes say that it is one cluster. */
+    /** Returns whether the nodes reported the same cluster id to both clients. */
     boolean claimsToBe(ClusterIdentity other) {
         return id != null && id.equals(other.id);
     }
 
-    /** Whether both clients were connected to one process. */
+    /** Returns whether both clients have connected to the same server process. */
     boolean sharesNodeWith(ClusterIdentity other) {
         return incarnations().anyMatch(mine -> other.incarnations().anyMatch(mine::equals));
     }
 
     /**
-     * Whether both clients talk to one cluster, since both were connected to one node. If both want
-     * servers to prove who they are, one must have proven the same to both.
+     * Returns whether both clients use the same cluster: they have the same cluster id and have
+     * connected to the same server process. If both authenticate servers, that process must also
+     * have presented the same key to both.
      */
     boolean isSameAs(ClusterIdentity other) {
         boolean proven = assurance == Assurance.CHECKED && other.assurance == Assurance.CHECKED;
@@ -70,8 +71,10 @@ record ClusterIdentity(@Nullable UUID id, Assurance assurance, Set<Peer> peers) 
     }
 
     /**
-     * Whether this client may hand out what another client of the same cluster was given: if it was
-     * not asked for with less assurance, and the server has proven to this client too who it is.
+     * Returns whether this client may issue values that another client of the same cluster reserved
+     * on this server. If this client authenticates servers, it must have connected to a server with
+     * the same key itself. Otherwise the other client's assurance must be at least as strong as its
+     * own.
      */
     boolean trusts(BlockServer server) {
         return assurance == Assurance.CHECKED

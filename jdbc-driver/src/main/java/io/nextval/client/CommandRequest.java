@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** Runs a command as text at the leader of the group that owns its slot. */
+/** A command that is sent as SQL text to the leader of the group that owns its slot. */
 record CommandRequest(
         int slot, String schema, String sql, List<@Nullable Object> parameters, String timeZone)
         implements WriteRequest {

@@ -6,15 +6,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * When a call stops waiting: at a time, or as soon as it is cancelled. Started, read and ended by
- * the thread that calls; cancelled from any other. May be started again for the next call.
+ * The timeout and the cancellation of a call. The calling thread starts, reads and ends it; any
+ * other thread may cancel it. It can be restarted for the next call.
  *
- * <p>The time counts from when the call first asks for it, or says that it {@linkplain #count is
- * about to wait}. A call that has its answer at once never reads the clock, which would take it a
- * third longer.
+ * <p>The timeout starts when the call first reads the deadline or {@linkplain #count is about to
+ * wait}. A call that gets its result immediately therefore never reads the clock here, which would
+ * make it a third slower.
  *
- * <p>A call may have steps that start and end it too. Within a call that does nothing: the time and
- * the cancellation are those of the whole.
+ * <p>The steps of a call may start and end the deadline too. Such nested calls have no effect: the
+ * timeout and the cancellation are those of the outermost call.
  */
 public final class Deadline {
     private final AtomicReference<@Nullable Thread> caller = new AtomicReference<>();
@@ -24,7 +24,7 @@ public final class Deadline {
     private boolean counting;
     private int steps;
 
-    /** A deadline that this thread has started. */
+    /** Returns a deadline that is already started for the current thread. */
     public static Deadline after(long timeoutNanos) {
         Deadline deadline = new Deadline();
         deadline.start(timeoutNanos);
@@ -45,13 +45,13 @@ public final class Deadline {
         caller.setRelease(Thread.currentThread());
     }
 
-    /** The call goes on with this much time, counted anew; if it was cancelled, it stays so. */
+    /** Restarts the timeout with this duration. A cancelled call stays cancelled. */
     public void renew(long timeout) {
         timeoutNanos = timeout;
         counting = false;
     }
 
-    /** The time counts from now on, unless it does already. */
+    /** Starts the timeout, unless it is already running. */
     void count() {
         if (!counting) {
             counting = true;
@@ -59,7 +59,7 @@ public final class Deadline {
         }
     }
 
-    /** The call is over; until the next start, cancelling has no effect. */
+    /** Ends the call. Until the next start, {@link #cancel} has no effect. */
     public void end() {
         if (steps > 0) {
             steps--;
@@ -68,7 +68,7 @@ public final class Deadline {
         }
     }
 
-    /** Ends the waiting of the call that runs, if one does. */
+    /** Cancels the running call, if there is one, and wakes its thread. */
     public void cancel() {
         Thread waiting = caller.getAcquire();
         if (waiting != null) {
@@ -85,14 +85,14 @@ public final class Deadline {
         return leftNanos() <= 0;
     }
 
-    /** The time that is left; 0 or less when there is none. */
+    /** Returns the remaining time; 0 or less after the deadline or a cancellation. */
     public long leftNanos() {
         return cancelled ? 0 : nanos() - System.nanoTime();
     }
 
     /**
-     * Until when to wait at a time for something that may last until {@code nanoTime}, as {@link
-     * System#nanoTime}: the caller must look now and then whether the call was cancelled.
+     * Returns when the next wait should end, as {@link System#nanoTime}: at {@code nanoTime}, at
+     * the deadline, or at the next periodic check for cancellation, whichever is first.
      */
     public long slice(long nanoTime) {
         long look = System.nanoTime() + ClientLimits.CANCEL_MILLIS * 1_000_000L;
@@ -101,7 +101,7 @@ public final class Deadline {
         return soon - nanoTime < 0 ? soon : nanoTime;
     }
 
-    /** When the time is up, unless the call is cancelled before, as {@link System#nanoTime}. */
+    /** Returns the deadline as {@link System#nanoTime}, regardless of cancellation. */
     public long nanos() {
         count();
         return nanos;

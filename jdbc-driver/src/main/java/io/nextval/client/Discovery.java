@@ -27,9 +27,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Asks for the topology: when the client starts, when a call does not know where to go, and from
- * time to time, so that nodes that come, go or move are noticed. The hosts of the URL are kept for
- * ever: when the known nodes are gone, these lead to the cluster again. Any thread.
+ * Fetches the topology: when the client starts, when a call has no route, and periodically, to
+ * notice nodes that join, leave or change their address. The hosts of the URL are never forgotten,
+ * so that the client finds the cluster again when all known nodes are gone. Thread-safe.
  */
 final class Discovery {
     private static final long REFRESH_NANOS_MIN = 200_000_000L;
@@ -54,7 +54,7 @@ final class Discovery {
         this.settings = settings;
     }
 
-    /** Connects to the first host of the URL that tells the topology. */
+    /** Connects to the first host of the URL that returns the topology. */
     void connect(long deadlineNanos) throws ClientException {
         Race race = search(settings.endpoints(), deadlineNanos);
         try {
@@ -78,8 +78,9 @@ final class Discovery {
     }
 
     /**
-     * Asks a node other than {@code except}, unless that was done a moment ago or is being done.
-     * When none answers soon, or before the deadline, the search goes on in the background.
+     * Fetches the topology from a node other than {@code except}, unless a refresh has just ended
+     * or is in progress. If no node answers soon, or before the deadline, the search continues in
+     * the background.
      */
     void refresh(@Nullable Node except, Deadline deadline) {
         if (!refreshing.tryLock()) {
@@ -98,9 +99,10 @@ final class Discovery {
     }
 
     /**
-     * A leader is not where the cluster says, as when the JVM still has its name's old address. A
-     * host of the URL that is no node's own may be a load balancer, which leads to another node
-     * each time: connects there once more, in the background. A URL with a host for each node has
+     * Opens another connection through a possible load balancer, in the background. Called when a
+     * leader is unreachable at its advertised address, for example because the JVM has cached an
+     * old DNS entry. A host of the URL that no node advertises may be a load balancer, which can
+     * lead to a different node each time. A URL with as many hosts as nodes is assumed to have
      * none.
      */
     void tryBalancers() {
@@ -121,7 +123,9 @@ final class Discovery {
         }
     }
 
-    /** A connection was lost, so that the topology may have changed: the next poll is due soon. */
+    /**
+     * Schedules the next poll soon, because a lost connection may mean that the topology changed.
+     */
     void connectionLost() {
         long soon = System.nanoTime() + REFRESH_NANOS_MIN;
         if (pollNanos - soon > 0) {
@@ -130,8 +134,8 @@ final class Discovery {
     }
 
     /**
-     * Asks if it is time to, over a link that a call is about to use, and does not wait: the answer
-     * is taken in by whoever reads the link for the call.
+     * Requests the topology if a poll is due, over a link that a call is about to use. Does not
+     * wait: the thread that reads the link for that call applies the response.
      */
     void poll(Link link, long nowNanos) {
         if (nowNanos - pollNanos < 0 || !polling.compareAndSet(false, true)) {
@@ -151,7 +155,7 @@ final class Discovery {
         }
     }
 
-    /** Ends what is being tried; callers that wait for it are told. */
+    /** Cancels the connection attempts in progress, which fails the callers that wait for them. */
     void close() {
         closed = true;
         races.forEach(Discovery::cancel);
@@ -201,11 +205,13 @@ final class Discovery {
             long patience = System.nanoTime() + cluster.answerTimeoutNanos() / 2;
             var unused = race.await(patience, deadline);
         } catch (IOException | ClientException e) {
-            // the callers' own attempts say why
+            // The callers' own connection attempts report the reason.
         }
     }
 
-    /** The nodes' endpoints and those of the URL in turn, but none that is connected. */
+    /**
+     * Returns the endpoints of the nodes and of the URL, interleaved, except the connected ones.
+     */
     private List<Endpoint> places() {
         Set<Endpoint> places = new LinkedHashSet<>();
         Iterator<Endpoint> configured = settings.endpoints().iterator();
@@ -242,7 +248,7 @@ final class Discovery {
         throw silent;
     }
 
-    /** Waits until then, unless the deadline is over before. */
+    /** Requests the topology, and waits until {@code untilNanos} or the deadline at most. */
     private boolean ask(Link link, long untilNanos, Deadline deadline) {
         Exchange exchange = new Exchange(link, new GetTopology(), null, Thread.currentThread());
         if (link.start(exchange, deadline)) {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What the client knows of one group: its members, its leader, and the client's session. */
+/** What the client knows about one group: its voters, its leader, and the client's session. */
 final class GroupRoute {
     private final int number;
     private final ClientSessionManager sessions;
@@ -32,7 +32,7 @@ final class GroupRoute {
         members = nodes;
     }
 
-    /** The last hint, which may be outdated; null when there is none. */
+    /** Returns the presumed leader, which may be outdated; null if it is unknown. */
     @Nullable Node leader() {
         return leader;
     }
@@ -41,7 +41,7 @@ final class GroupRoute {
         leader = node;
     }
 
-    /** Forgets the hint if it still names this node. */
+    /** Forgets the presumed leader if it is still this node. */
     void notLedBy(Node node) {
         if (leader == node) {
             leader = null;

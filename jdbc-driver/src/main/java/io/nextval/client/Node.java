@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A node and the one link to it, opened when it is first needed and again when it was lost. Opening
- * goes on in the background when the callers that wanted it have gone elsewhere; there is never
- * more than one race for a node. Any thread.
+ * A node and the client's single link to it, which is opened on first use and reopened after a
+ * loss. Connecting continues in the background if the callers move on to another node. A node has
+ * at most one {@link Race} at a time. Thread-safe.
  */
 final class Node {
     private final Cluster cluster;
@@ -53,14 +53,14 @@ final class Node {
         return openLink() != null && endpoints().contains(endpoint);
     }
 
-    /** Where the node may be: where it was found last, and where the cluster says that it is. */
+    /** Returns the endpoint at which the node was last reached, and its advertised endpoint. */
     List<Endpoint> endpoints() {
         Endpoint last = reached;
         Endpoint said = advertised;
         return last == null || last.equals(said) ? List.of(said) : List.of(last, said);
     }
 
-    /** Where the cluster says that it is. */
+    /** Returns the node's endpoint according to the topology. */
     Endpoint advertised() {
         return advertised;
     }
@@ -70,12 +70,14 @@ final class Node {
         return link;
     }
 
-    /** Not worth asking until then: it accepts connections, but says nothing. */
+    /**
+     * Marks the node as unresponsive until this time: it accepts connections, but does not reply.
+     */
     void silentUntil(long nanos) {
         silentUntilNanos = nanos;
     }
 
-    /** Whether it says nothing, or has been connected to for so long that it may never answer. */
+    /** Returns whether the node is marked as unresponsive, or connecting to it takes too long. */
     boolean isSilent() {
         long now = System.nanoTime();
         Race race = connecting;
@@ -86,13 +88,13 @@ final class Node {
                         && now - connectingSinceNanos > patienceNanos());
     }
 
-    /** Whether it has no link, and the last attempt to open one failed or takes long. */
+    /** Returns whether the node has no link, and the last attempt to open one failed or is slow. */
     boolean isOutOfReach() {
         Race race = connecting;
         return openLink() == null && race != null && (race.hasFailed() || isSilent());
     }
 
-    /** Whether somebody has begun to open a link, and it is not clear yet whether that works. */
+    /** Returns whether an attempt to open a link is in progress. */
     boolean isConnecting() {
         Race race = connecting;
         return race != null && !race.isOver();
@@ -104,9 +106,9 @@ final class Node {
     }
 
     /**
-     * The node has shown this key to another client. If it had another one when this client was
-     * connected, its certificate may have been renewed since: the next request opens a new link to
-     * see. Once for each key, for it may also be that somebody sits before the other client.
+     * Retires the link if the node has presented a different key to another client. The node may
+     * have renewed its certificate, which the link of the next request will show. This happens once
+     * for each key, because the other client may instead be connected to a man in the middle.
      */
     void lookAgain(Peer seen) {
         Link current = openLink();
@@ -118,7 +120,7 @@ final class Node {
         }
     }
 
-    /** Takes over a link that was found to lead here. */
+    /** Adopts a link that leads to this node, or closes it if it is not needed. */
     void attach(Link found) {
         boolean taken;
         lock.lock();
@@ -138,9 +140,9 @@ final class Node {
     }
 
     /**
-     * The open link, after connecting if need be. Waits no longer than {@link
-     * ClientLimits#CONNECTING_PATIENCE_MILLIS}, after which another node may be a better choice;
-     * who asks again goes on waiting for the same attempt. All that wait share one failure.
+     * Returns the open link, connecting first if necessary. Waits at most {@link
+     * ClientLimits#CONNECTING_PATIENCE_MILLIS}, after which another node may be a better choice. A
+     * later call continues to wait for the same attempt, and all waiting callers share its failure.
      */
     Link link(Deadline deadline) throws IOException, ClientException {
         Link current = openLink();
@@ -155,7 +157,7 @@ final class Node {
         return attached == null ? opened : attached;
     }
 
-    /** For good: the node has left the cluster, or the client is closed. */
+    /** Closes the node permanently, because it has left the cluster or the client is closed. */
     void close(IOException cause) {
         Race race;
         Link current;

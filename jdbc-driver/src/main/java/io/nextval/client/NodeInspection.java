@@ -17,18 +17,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What one node says of itself and of its cluster, asked over a connection of its own that ends
- * with the answer. For tools that want to know about just this node; blocks.
+ * What one node reports about itself and its cluster, for tools that examine a specific node. The
+ * request blocks, and uses its own connection, which is closed after the response.
  *
- * @param welcome who the node is
+ * @param welcome the node's identity
  * @param topology the cluster as this node sees it
  */
 public record NodeInspection(Welcome welcome, Topology topology) {
 
     /**
-     * Connects to one node, logs in, and asks.
+     * Connects to one node, logs in, and requests the topology.
      *
-     * @param settings how to connect, and as whom; their endpoints are not used
+     * @param settings the credentials, TLS settings and timeouts; their endpoints are not used
      * @throws IOException if the node does not answer in time
      * @throws ClientException 28xxx if it refuses the credentials
      */
@@ -55,7 +55,7 @@ public record NodeInspection(Welcome welcome, Topology topology) {
         }
     }
 
-    /** A server that sends its part of the TLS handshake byte by byte is given up as well. */
+    /** Uses a timer, so that the timeout also covers a TLS handshake that arrives byte by byte. */
     private static Link open(
             Endpoint endpoint, InetAddress address, ClientSettings settings, long deadline)
             throws IOException, ClientException {

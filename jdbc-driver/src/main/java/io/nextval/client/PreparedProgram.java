@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Locale;
 
-/** A SQL text, what it means, and the sequences it works with, in the program's order. */
+/** A SQL text, its compiled plan, and the handles of its sequences in the plan's order. */
 public final class PreparedProgram {
-    /** How the rows of a ROWS program come about. */
+    /** How the driver produces the rows of a ROWS program. */
     public enum Shape {
         /** One row with one value of one sequence, the plain {@code SELECT NEXTVAL('s')}. */
         ONE_VALUE,
         /** One grant for each sequence holds the values of all rows. */
         GRANTS,
-        /** Row by row, as a column may depend on what was done before. */
+        /** Row by row, because a column may depend on an earlier step. */
         STEPS,
-        /** Not a program of rows. */
+        /** Not a ROWS program. */
         NONE
     }
 
@@ -84,7 +84,7 @@ public final class PreparedProgram {
         return sql;
     }
 
-    /** The sequence names that stand for parameters; empty while those are not bound. */
+    /** The sequence names that are bound to parameters; empty until they are bound. */
     public List<NameArgument> names() {
         return names;
     }
@@ -129,7 +129,9 @@ public final class PreparedProgram {
         return shape;
     }
 
-    /** Whether it gives the number of a key, the same however often it is run. */
+    /**
+     * Whether it returns the number of an idempotency key, which is the same on every execution.
+     */
     public boolean isNumberOfKey() {
         return program.kind() == ProgramKind.QUERY && !program.sequences().isEmpty();
     }
@@ -165,7 +167,7 @@ public final class PreparedProgram {
         return isNumberOfKey() ? "number_for()" : "nextval()";
     }
 
-    /** The first function in it that changes a sequence; null if it only reads. */
+    /** The first function of the statement that changes a sequence; null if it only reads. */
     public @Nullable String firstWrite() {
         return firstWrite;
     }
@@ -175,7 +177,7 @@ public final class PreparedProgram {
         return drawsPerRow[sequence];
     }
 
-    /** Which of its sequence's draws of a row the step is, from 0, from left to right. */
+    /** The step's index among the draws from its sequence in one row, from left to right. */
     public int rank(int step) {
         return ranks[step];
     }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The programs that were used last, by schema, text and the sequence names in place of parameters;
- * long texts are not kept, nor are those of statements about users, which may hold a password.
+ * An LRU cache of compiled plans, keyed by schema, text and the sequence names bound to parameters.
+ * It does not keep long texts, or statements about users, which may contain a password.
  */
 final class ProgramCache {
     /** The kinds of statements whose texts may hold a password. */

@@ -9,13 +9,13 @@ import io.nextval.wire.Reserved;
 import io.nextval.wire.Ticket;
 
 /**
- * Asks for a block of a sequence, at the leader of the group that owns it; executed once, however
- * often it is sent.
+ * Requests a block of a sequence from the leader of the group that owns it. It is executed once,
+ * however often it is sent.
  */
 record ReserveRequest(SequenceHandle sequence, long count) implements WriteRequest {
     /**
-     * Reserves a block. Its time runs from here: the clocks are read before the request is sent for
-     * the first time, whatever its request id.
+     * Reserves a block. The lease starts here: the clocks are read before the first attempt, even
+     * if a later attempt has a new request id.
      *
      * @throws ClientException NV001 if there is no answer in time, or the server's error
      */

@@ -13,12 +13,12 @@ import io.nextval.wire.Retry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One sequence, as all plans of a client share it. Any thread; calls block until they have their
+ * One sequence, shared by all plans of a client. Thread-safe; calls block until they have their
  * values.
  *
- * <p>A sequence is drawn from directly until a server tells any client of the JVM that it has a
- * CACHE; from then on the {@link BlockCache} serves that these clients share, which draws directly
- * again when it hears that the CACHE is gone.
+ * <p>Values are drawn directly until a server tells any client of the JVM that the sequence has a
+ * CACHE. From then on they come from the {@link BlockCache} that these clients share, until a
+ * server reports that the sequence is strict again.
  */
 public final class SequenceHandle implements BlockSource {
     static final long UNKNOWN = SequenceIdentity.UNKNOWN;
@@ -44,12 +44,12 @@ public final class SequenceHandle implements BlockSource {
         this.blocks = new BlockTaker(shared, this, cluster.aheadThreads());
     }
 
-    /** The next value; from a block, or combined with other callers of the moment. */
+    /** Returns the next value, from a block or from a request shared with concurrent callers. */
     public long next(long timeoutNanos) throws ClientException {
         return next(Deadline.after(timeoutNanos));
     }
 
-    /** The next value; from a block, or combined with other callers of the moment. */
+    /** Returns the next value, from a block or from a request shared with concurrent callers. */
     public long next(Deadline deadline) throws ClientException {
         return blocks.hasCache() ? blocks.next(deadline) : draw(deadline);
     }
@@ -70,7 +70,7 @@ public final class SequenceHandle implements BlockSource {
         return blocks.hasCache() ? blocks.next(count, deadline) : draw(count, deadline);
     }
 
-    /** Whether single values come from a block, of which a larger draw may waste the rest. */
+    /** Returns whether single values come from a block. A larger draw may discard its rest. */
     public boolean hasCache() {
         return blocks.hasCache();
     }
@@ -114,7 +114,7 @@ public final class SequenceHandle implements BlockSource {
         return noAnswer(deadline.timeoutNanos(), reason, false);
     }
 
-    /** Whether it was there when it was asked last. */
+    /** Returns whether the sequence existed when a server last answered a request for it. */
     public boolean isKnown() {
         return id != UNKNOWN;
     }
@@ -171,13 +171,18 @@ public final class SequenceHandle implements BlockSource {
         observed = null;
     }
 
-    /** Values of the sequence with this id were drawn directly; before they are handed out. */
+    /**
+     * Records a direct draw from the sequence with this id. Call it before the values are issued.
+     */
     void drew(long granted) {
         learn(granted);
         blocks.passed();
     }
 
-    /** The values of an answer to a request that draws, whose other news are kept; else null. */
+    /**
+     * Returns the values in the response to a draw, or null if it has none. Records the sequence's
+     * CACHE if the response reports it.
+     */
     @Nullable Granted granted(Frame answer) {
         if (answer instanceof Reserved values && values.count() > 0) {
             blocks.cache(values.cache());
@@ -191,7 +196,7 @@ public final class SequenceHandle implements BlockSource {
         id = UNKNOWN;
     }
 
-    /** The error if numbers may have been drawn, and {@code reason} is why nobody gets them. */
+    /** Returns the error for a draw with an unknown outcome; {@code reason} says why it failed. */
     ClientException unknown(String reason) {
         return new ClientException(
                 ClientException.NO_ANSWER,

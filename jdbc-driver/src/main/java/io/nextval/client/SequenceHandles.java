@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The client's handles. There is never more than one of a sequence that anybody can use: two would
- * combine their callers apart from each other. Any thread.
+ * The client's sequence handles. At most one handle per sequence is reachable at a time, because
+ * the callers of two handles would not be combined. Thread-safe.
  *
- * <p>Handles are kept although nobody uses them just now, with what they have reserved. When there
- * are too many, all are let go; those that somebody still holds are found again all the same.
+ * <p>Unused handles are kept, with their reserved values. When there are too many, all strong
+ * references are dropped; handles that are still in use are found through weak references.
  */
 final class SequenceHandles {
     private final Cluster cluster;
@@ -23,7 +23,10 @@ final class SequenceHandles {
         this.cluster = cluster;
     }
 
-    /** The client is connected. The deadline is for {@link SharedBlocks#of}. */
+    /**
+     * Returns a sequence's handle. The client must be connected. The deadline is for {@link
+     * SharedBlocks#of}.
+     */
     SequenceHandle of(SequenceRef sequence, Deadline deadline) {
         SharedBlocks shared = SharedBlocks.of(cluster, deadline);
         lock.lock();

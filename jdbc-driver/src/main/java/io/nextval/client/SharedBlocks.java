@@ -15,9 +15,8 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What the JVM has reserved of one cluster's sequences, shared by all its clients of this cluster:
- * whoever their users are, whichever of its nodes their URLs name, and however long they wait for
- * it. Any thread.
+ * The blocks that the JVM has reserved from one cluster's sequences. All clients of that cluster
+ * share them, whatever their users, hosts and timeouts. Thread-safe.
  */
 final class SharedBlocks {
     private static final ReentrantLock LOCK = new ReentrantLock();
@@ -28,32 +27,33 @@ final class SharedBlocks {
     private SharedBlocks() {}
 
     /**
-     * Those of a client that is connected; decided when it asks first. May connect it, or another
-     * client, to one more node, to see whether they belong together.
+     * Returns the blocks for a connected client; the first call decides which they are. It may
+     * connect this client or another one to a further node, to determine whether they use the same
+     * cluster.
      */
     static SharedBlocks of(Cluster client, Deadline deadline) {
         Set<Cluster> compared = new HashSet<>();
         while (true) {
-            List<Cluster> strangers = new ArrayList<>();
-            SharedBlocks known = find(client, compared, strangers);
+            List<Cluster> uncompared = new ArrayList<>();
+            SharedBlocks known = find(client, compared, uncompared);
             if (known != null) {
                 return known;
             }
-            for (Cluster stranger : strangers) {
-                ClusterComparison.run(client, stranger, deadline);
-                compared.add(stranger);
+            for (Cluster other : uncompared) {
+                ClusterComparison.run(client, other, deadline);
+                compared.add(other);
             }
         }
     }
 
     /**
-     * Those of the other clients of the same cluster, or new ones. Null if that is not clear yet
-     * for some of them, which are added to {@code strangers}. Blocks are not shared by two that
-     * were connected to one node, and have checked different servers all the same: neither would
-     * take what the other reserves.
+     * Returns the blocks of the other clients of the same cluster, or new ones. Returns null if
+     * some clients must be compared first, and adds those to {@code uncompared}. Two clients that
+     * connected to the same node but authenticated different keys do not share blocks, because
+     * neither would trust the other's.
      */
     private static @Nullable SharedBlocks find(
-            Cluster client, Set<Cluster> compared, List<Cluster> strangers) {
+            Cluster client, Set<Cluster> compared, List<Cluster> uncompared) {
         LOCK.lock();
         try {
             SharedBlocks known = OF_CLIENTS.get(client);
@@ -68,14 +68,14 @@ final class SharedBlocks {
                 if (identity.isSameAs(other)) {
                     same.add(entry.getValue());
                 } else if (identity.claimsToBe(other) && !compared.contains(entry.getKey())) {
-                    strangers.add(entry.getKey());
+                    uncompared.add(entry.getKey());
                 } else if (identity.sharesNodeWith(other)) {
                     others.add(entry.getValue());
                 }
             }
             same.removeAll(others);
             SharedBlocks found = same.isEmpty() ? new SharedBlocks() : same.iterator().next();
-            return strangers.isEmpty() ? join(client, found) : null;
+            return uncompared.isEmpty() ? join(client, found) : null;
         } finally {
             LOCK.unlock();
         }
@@ -88,7 +88,7 @@ final class SharedBlocks {
         return blocks;
     }
 
-    /** The client is closed. */
+    /** Removes a client that was closed. */
     static void leave(Cluster client) {
         LOCK.lock();
         try {

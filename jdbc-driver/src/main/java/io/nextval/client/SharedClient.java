@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A client with its count of leases, which {@link Clients} guards, and its node if embedded. */
+/** A client, its lease count, which {@link Clients} guards, and its embedded node, if any. */
 final class SharedClient {
     int leases;
     long endedNanos;
@@ -29,12 +29,15 @@ final class SharedClient {
         this.settings = settings;
     }
 
-    /** After {@link #connect} has returned. */
+    /** Returns the client. {@link #connect} must have succeeded. */
     Client client() {
         return requireNonNull(client);
     }
 
-    /** Connects once; those that waited meanwhile share a failure, unless it was for the time. */
+    /**
+     * Connects the client unless it is connected. Callers that waited for a failed attempt share
+     * its error, unless that attempt ran into its own caller's deadline.
+     */
     void connect(long deadlineNanos) throws ClientException {
         long arrived = System.nanoTime();
         if (!Locks.tryLock(opening, deadlineNanos)) {
@@ -133,9 +136,7 @@ final class SharedClient {
                                                 + " path"));
     }
 
-    /**
-     * Lets the server on a class path use what it shares with the driver where that is a module.
-     */
+    /** If the driver is a named module, exports its packages to a server on the class path. */
     private static void openTo(@Nullable ClassLoader loader) {
         Module driver = SharedClient.class.getModule();
         if (loader != null && driver.isNamed()) {

@@ -8,7 +8,7 @@ import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A map that forgets values which nobody holds any more. Not thread-safe. */
+/** A map whose values are weakly referenced. Not thread-safe. */
 final class WeakValues<K, V> {
     private static final class Entry<K, V> extends WeakReference<V> {
         private final K key;

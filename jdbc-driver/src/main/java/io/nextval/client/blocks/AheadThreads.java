@@ -6,11 +6,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that ask for reservations ahead of need. Callers read the driver's sockets, and a
- * caller that finds a value in a block must not: so somebody else has to wait for the answer. There
- * are threads only while there is such work, plus some seconds; they are daemons, and keep no
- * application's class loader alive. Each client has its own, so that a cluster which does not
- * answer keeps only its own sequences from being served ahead. Any thread.
+ * The threads that reserve blocks in advance. Thread-safe.
+ *
+ * <p>The driver's sockets are read by waiting callers. A caller that finds its value in a block
+ * must not wait, so another thread has to read the response. These threads are daemons, exit after
+ * a few idle seconds, and keep no application's class loader alive. Each client has its own, so
+ * that an unresponsive cluster does not delay the reservations for other clusters.
  */
 public final class AheadThreads {
     private final ThreadPoolExecutor threads =
@@ -22,7 +23,7 @@ public final class AheadThreads {
                     new SynchronousQueue<>(),
                     AheadThreads::thread);
 
-    /** Runs the task now; false if all threads are busy, or none can be had. */
+    /** Starts the task immediately. Returns false if no thread is idle and none can be started. */
     boolean run(Runnable task) {
         try {
             threads.execute(task);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
-/** Reserved values that are handed out from the first to the last. Any thread. */
+/** A run of reserved values, which are issued in order. Thread-safe. */
 final class Block {
     /** A block without values. */
     static final Block NONE =
@@ -43,21 +43,21 @@ final class Block {
     private final @Nullable BlockTaker reservedBy;
 
     /**
-     * The next reservation is to be asked for when the block is valid for less than this. Racy like
-     * the two below.
+     * The next reservation is due when less than this remains of the lease. Unsynchronized, like
+     * the next two fields.
      */
     private long lateNanos;
 
-    /** Where in the block the next reservation is to be asked for. Written before publication. */
+    /** The index at which the next reservation is due. First set before the block is published. */
     private long aheadAt = Long.MAX_VALUE;
 
-    /** Somebody has asked for the next reservation. Racy: asking twice is harmless. */
+    /** Whether the next reservation was requested. A race is harmless: it is requested twice. */
     private boolean asked;
 
     private volatile long taken;
 
     /**
-     * @param reservedBy whose client asked for it
+     * @param reservedBy the taker of the client that reserved the block
      */
     Block(Reservation reservation, @Nullable BlockTaker reservedBy) {
         Reserved values = reservation.values();
@@ -73,7 +73,7 @@ final class Block {
         this.lateNanos = validNanos / BlockLimits.VALIDITY_PARTS;
     }
 
-    /** Index of a value that is the caller's from now on; negative if none is left. */
+    /** Claims one value for the caller and returns its index; negative if none is left. */
     long claim() {
         if (taken >= count) {
             return -1;
@@ -82,7 +82,10 @@ final class Block {
         return index < count ? index : -1;
     }
 
-    /** Index of the first of {@code wanted} values in a row; negative if fewer are left. */
+    /**
+     * Claims {@code wanted} consecutive values and returns the first index; negative if fewer are
+     * left.
+     */
     long claim(long wanted) {
         while (true) {
             long index = taken;
@@ -96,12 +99,12 @@ final class Block {
     }
 
     /**
-     * How long the values may still be handed out, to be asked after the claim; not positive when
-     * they may not.
+     * Returns the remaining time of the lease; zero or negative if it has expired. Call this after
+     * the claim.
      *
-     * <p>The wall clock is asked too because the monotonic one stands still while the machine is
-     * suspended. Setting the wall clock forward ends blocks early, which loses numbers and nothing
-     * else; setting it back changes nothing.
+     * <p>The wall clock is checked too, because the monotonic clock stops while the machine is
+     * suspended. Setting the wall clock forward expires leases early, which only loses numbers.
+     * Setting it back has no effect.
      */
     long leftNanos() {
         return leftNanos(System.nanoTime(), System.currentTimeMillis());
@@ -133,12 +136,12 @@ final class Block {
         return new Granted(sequenceId, value(index), wanted, increment, null);
     }
 
-    /** Whether a caller that took {@code index} with so long left should ask for the next one. */
+    /** Returns whether the caller that claimed {@code index} should request the next block. */
     boolean wantsNext(long index, long leftNanos) {
         return (index >= aheadAt || leftNanos < lateNanos) && !asked;
     }
 
-    /** Whether, with so long left, it is time to ask for what takes its place. */
+    /** Returns whether so little of the lease remains that the next reservation is due. */
     boolean isLate(long leftNanos) {
         return leftNanos < lateNanos;
     }
@@ -148,8 +151,9 @@ final class Block {
     }
 
     /**
-     * The caller of {@code index} could not ask. Others try again, but at half of what is left each
-     * time: trying costs more than taking a value.
+     * Postpones the next reservation, which the caller that claimed {@code index} could not start.
+     * The next attempt is due halfway through the remainder, because an attempt costs more than
+     * taking a value.
      */
     void askLater(long index) {
         aheadAt = index + (count - index + 1) / 2;

@@ -14,40 +14,40 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * The values of one sequence that this JVM has reserved, shared by all its clients, each of which
- * has a {@link BlockTaker}. Any thread.
+ * The blocks of one sequence that this JVM has reserved. All clients of the cluster share them,
+ * each through its own {@link BlockTaker}. Thread-safe.
  *
- * <p>What is promised: a value is handed out once; of two calls in this JVM of which one returned
- * before the other began, the first has the earlier value; and no call that began after a block's
- * validity ended has a value of it. Why it holds:
+ * <p>It guarantees that no value is issued twice; that a call which returned before another call in
+ * this JVM began has the earlier value; and that a call which began after a block's lease expired
+ * gets no value from that block. The reasons:
  *
  * <ul>
- *   <li><b>Once.</b> An index of a block is claimed by one atomic step, and reservations of a
- *       sequence do not overlap.
- *   <li><b>Validity.</b> It is checked after the claim, so a caller that stood still anywhere
- *       before the check, even with its whole process, throws the value away. A caller that stands
- *       still after the check had begun while the block was valid. The end is counted from before
- *       the request was first sent, so it is not later than the server's count says. The caller
- *       that asked for a block itself takes its value without the check: its call began before the
- *       block was reserved.
- *   <li><b>Order.</b> {@code current} only moves on, to a block that was reserved later: one
- *       reservation is under way at a time, and {@code following} is in that order. Values that a
- *       server gave out directly were drawn later than some of what is reserved here and earlier
- *       than the rest, and which is unknown. So before such a value is returned, {@link #passed}
- *       throws away all that is reserved or being reserved; what is reserved from then on was drawn
- *       later. A call that still claims from a block thrown away had begun before. A reservation
- *       that was overtaken, because another client would not wait for it, is such a drawing too.
- *   <li><b>Trust.</b> A client takes only from blocks that it {@linkplain BlockTaker#trusts
- *       trusts}. Nobody adds what those who reserved before him would not take, as long as there is
- *       something left of theirs.
+ *   <li><b>Uniqueness.</b> A caller claims an index of a block atomically, and the reservations of
+ *       a sequence do not overlap.
+ *   <li><b>Lease.</b> A caller checks the lease after its claim. If the thread or the whole process
+ *       pauses past the expiry before that check, the caller discards the value. If it pauses after
+ *       the check, its call began during the lease. The lease is counted from before the request
+ *       was first sent, so it expires no later than the server assumes. The caller that reserved a
+ *       block skips the check, because its call began before the reservation.
+ *   <li><b>Order.</b> {@code current} only advances to a block that was reserved later: one
+ *       reservation is in flight at a time, and {@code following} is in reservation order. A value
+ *       that was drawn directly from a server may be later than some reserved values and earlier
+ *       than others, and the driver cannot tell which. So before such a value is returned, {@link
+ *       #passed} discards all blocks and invalidates the reservation in flight; any later
+ *       reservation has later values. A call that still claims from a discarded block began before
+ *       the discard. A reservation that was overtaken, because another client stopped waiting for
+ *       it, is treated like a direct draw.
+ *   <li><b>Trust.</b> A client takes values only from blocks that it {@linkplain BlockTaker#trusts
+ *       trusts}. A new block is not added while an earlier block still has enough values and the
+ *       client that reserved the earlier one does not trust the new one.
  * </ul>
  *
- * <p>A definite error is shared by the callers of one client that waited when its request began. It
- * may not be true of others' users, and not of later callers: those may have seen something happen
- * that makes it untrue.
+ * <p>A definite error of a reservation is shared only with the callers of the same client that were
+ * already waiting when the request began. It may not apply to the user of another client, or to a
+ * later caller, which may have seen its cause removed.
  */
 public final class BlockCache {
-    /** One reservation; {@code passes} is how often values had been passed before. */
+    /** One reservation request; {@code passes} is the value of that counter when it began. */
     private record Attempt(long number, BlockTaker by, long values, long passes, long beganNanos) {}
 
     private final long patienceNanos;
@@ -56,15 +56,15 @@ public final class BlockCache {
     private volatile Block current = Block.NONE;
     private volatile long cache = 1;
 
-    /** Whether there was ever a reservation; set before the first one is asked for. */
+    /** Whether a reservation was ever requested; set before the first request is sent. */
     private volatile boolean reserves;
 
-    // What follows, and every write of current, is guarded by the lock.
+    // The lock guards the following fields and every write of current.
     private final Pace pace = new Pace();
     private final Deque<Block> following = new ArrayDeque<>(2);
     private @Nullable ClientException failure;
     private @Nullable Attempt failed;
-    private @Nullable Attempt underWay;
+    private @Nullable Attempt inFlight;
     private long attempts;
     private long passes;
     private long usedBefore;
@@ -75,7 +75,7 @@ public final class BlockCache {
     }
 
     /**
-     * @param patienceNanos how long the callers of one client wait for a reservation of another one
+     * @param patienceNanos how long a caller waits for another client's reservation
      */
     BlockCache(long patienceNanos) {
         this.patienceNanos = patienceNanos;
@@ -95,8 +95,8 @@ public final class BlockCache {
     }
 
     /**
-     * Throws away what is reserved. Nothing to do where nothing ever was: a reservation that begins
-     * from now on is behind the values that were given out.
+     * Discards all reserved values, because values were drawn directly. Needs no lock if nothing
+     * was ever reserved: a reservation that begins from now on has later values than that draw.
      */
     void passed() {
         if (!reserves) {
@@ -110,18 +110,21 @@ public final class BlockCache {
         }
     }
 
-    /** From a block, after reserving or waiting for one; null if they must be drawn directly. */
+    /**
+     * Takes values from a block, after reserving one or waiting for one if necessary. Returns null
+     * if the caller must draw them directly.
+     */
     @Nullable Granted takeOrReserve(BlockTaker taker, long count, Deadline deadline)
             throws ClientException {
         return takeOrReserve(taker, count, deadline, true);
     }
 
     /**
-     * With {@code others}, a client whose blocks not all would take first has one reserved by
-     * another client.
+     * With {@code mayDelegate}, the first reservation is made through the {@linkplain
+     * BlockTaker#successor successor}, which may be a client with stricter server verification.
      */
     private @Nullable Granted takeOrReserve(
-            BlockTaker taker, long count, Deadline deadline, boolean others)
+            BlockTaker taker, long count, Deadline deadline, boolean mayDelegate)
             throws ClientException {
         if (cache == 1 || count > cache) {
             return null;
@@ -145,13 +148,13 @@ public final class BlockCache {
                         && failed.number() > arrived) {
                     throw shared.at(String.valueOf(shared.getMessage()), shared.position());
                 }
-                if (underWay == null) {
-                    boolean permitted = others && taker.isPermitted();
+                if (inFlight == null) {
+                    boolean permitted = mayDelegate && taker.isPermitted();
                     BlockTaker by = permitted ? taker.successor(current) : taker;
                     attempt = begin(by, current.has(count) || follows(count));
                     break;
                 }
-                await(underWay, taker, deadline);
+                await(inFlight, taker, deadline);
             }
         } finally {
             lock.unlock();
@@ -163,22 +166,25 @@ public final class BlockCache {
             long patience = Math.min(patienceNanos, deadline.leftNanos());
             Granted unused = reserve(attempt, 0, Deadline.after(patience));
         } catch (ClientException e) {
-            // it is no matter of this client
+            // The other client's error need not apply to this client, which tries for itself below.
         }
         return takeOrReserve(taker, count, deadline, false);
     }
 
-    /** Unless there is enough, and the client's own permission lasts. */
+    /**
+     * Reserves the next block, unless one is already queued and the client's own lease is not about
+     * to expire.
+     */
     void reserveAhead(BlockTaker taker) throws ClientException {
         Deadline deadline = Deadline.after(BlockLimits.AHEAD_TIMEOUT_NANOS);
         Attempt attempt;
         lock.lock();
         try {
-            while (underWay != null && underWay.by() != taker) {
-                await(underWay, taker, deadline);
+            while (inFlight != null && inFlight.by() != taker) {
+                await(inFlight, taker, deadline);
             }
             boolean enough = follows(1);
-            if (underWay != null || cache == 1 || (enough && !taker.needsPermission())) {
+            if (inFlight != null || cache == 1 || (enough && !taker.needsPermission())) {
                 return;
             }
             attempt = begin(taker, enough || taker.successor(current) != taker);
@@ -189,19 +195,20 @@ public final class BlockCache {
     }
 
     /**
-     * Waits for the end of the reservation, but for another client's only a moment: that one may
-     * have trouble to reach the cluster. An interrupt stays pending.
+     * Waits until the reservation ends. Overtakes another client's reservation after {@code
+     * patienceNanos}, because that client may be unable to reach the cluster. An interrupt stays
+     * pending.
      */
     private void await(Attempt awaited, BlockTaker taker, Deadline deadline)
             throws ClientException {
         boolean interrupted = false;
         waiting++;
         try {
-            while (awaited.equals(underWay)) {
+            while (awaited.equals(inFlight)) {
                 long now = System.nanoTime();
                 if (awaited.by() != taker && now - awaited.beganNanos() > patienceNanos) {
                     passes++;
-                    underWay = null;
+                    inFlight = null;
                     return;
                 }
                 long left = deadline.leftNanos();
@@ -223,23 +230,26 @@ public final class BlockCache {
     }
 
     /**
-     * One block is enough if it is only wanted as a permission, and one value if what this client
-     * reserves is of no use to others.
+     * Starts a reservation. If it serves only to obtain the client's permission, it requests one
+     * block, or a single value if another client is the successor and would not trust the block.
      */
-    private Attempt begin(BlockTaker taker, boolean permission) {
+    private Attempt begin(BlockTaker taker, boolean permissionOnly) {
         long now = System.nanoTime();
         long least = taker.successor(current) == taker ? cache : 1;
         long values =
-                permission
+                permissionOnly
                         ? least
                         : pace.values(cache, waiting + 1L, usedBefore + current.used(), now);
         reserves = true;
         Attempt attempt = new Attempt(++attempts, taker, values, passes, now);
-        underWay = attempt;
+        inFlight = attempt;
         return attempt;
     }
 
-    /** Carries out the attempt, for a caller that wants {@code count} values, or with 0 for all. */
+    /**
+     * Executes the attempt and returns {@code count} values for the caller. With 0, it only adds
+     * the block to the cache.
+     */
     private @Nullable Granted reserve(Attempt attempt, long count, Deadline deadline)
             throws ClientException {
         Reservation got;
@@ -276,23 +286,31 @@ public final class BlockCache {
     }
 
     private void end(Attempt attempt) {
-        if (attempt.equals(underWay)) {
-            underWay = null;
+        if (attempt.equals(inFlight)) {
+            inFlight = null;
         }
         ended.signalAll();
     }
 
     /**
-     * A block, which is for all unless it was passed. The caller gets the first values that are
-     * left, be it of this block or of one before; but what he does not trust is thrown away, and if
-     * those before him would not trust his, it is that.
+     * Adds a newly reserved block to the cache, and returns the earliest {@code count} values that
+     * are left, from this block or an earlier one. There are three exceptions:
+     *
+     * <ul>
+     *   <li>If a direct draw or another reservation has overtaken this one, the block is not added.
+     *       Only the caller gets values from it.
+     *   <li>If the caller's client does not trust an earlier block, all earlier blocks are
+     *       discarded.
+     *   <li>Otherwise, if an earlier block has enough values and the client that reserved it does
+     *       not trust the new block, the new block is not added.
+     * </ul>
      */
     private @Nullable Granted keep(Attempt attempt, Reservation got, long count) {
         cache(got.values().cache());
         BlockTaker taker = attempt.by();
         Block block = new Block(got, taker);
         taker.reserved(block);
-        if (!attempt.equals(underWay)) {
+        if (!attempt.equals(inFlight)) {
             pass();
         }
         if (passes != attempt.passes()) {
@@ -300,9 +318,11 @@ public final class BlockCache {
         }
         block.aheadAt(pace.aheadAt(block.count()));
         if (!current.isOfSequenceOf(block) || !left().allMatch(taker::trusts)) {
-            drop(); // the name belongs to another sequence than before, or they are not good enough
+            drop(); // they are from another sequence of this name, or not trusted
         } else if (left().anyMatch(
-                        other -> other.has(Math.max(1, count)) && !isFit(block, other))) {
+                        other ->
+                                other.has(Math.max(1, count))
+                                        && !isTrustedByReserver(block, other))) {
             return count > 0 ? take(count, null) : null;
         }
         following.add(block);
@@ -313,8 +333,9 @@ public final class BlockCache {
     }
 
     /**
-     * The next values in a row, from the first block that has so many. A block that has too few is
-     * kept as long as there is none that has enough. {@code fresh} was reserved for the caller.
+     * Takes consecutive values from the first block that has enough. A block with too few is
+     * discarded only if a later one has enough. {@code fresh} was reserved for this caller, so its
+     * lease is not checked.
      */
     private @Nullable Granted take(long count, @Nullable Block fresh) {
         while (true) {
@@ -331,13 +352,13 @@ public final class BlockCache {
         }
     }
 
-    /** The blocks that have values. */
+    /** Returns the unexpired blocks that have values left. */
     private Stream<Block> left() {
         return Stream.concat(Stream.of(current), following.stream()).filter(block -> block.has(1));
     }
 
-    /** Whether who reserved the one before would take from the block. */
-    private static boolean isFit(Block block, Block before) {
+    /** Returns whether the client that reserved {@code before} trusts {@code block}. */
+    private static boolean isTrustedByReserver(Block block, Block before) {
         BlockTaker other = before.reservedBy();
         return other == null || other.trusts(block);
     }
@@ -347,8 +368,8 @@ public final class BlockCache {
     }
 
     /**
-     * The sequence has become strict, and nothing was reserved: callers draw from now on, and what
-     * was reserved before is older than what they get.
+     * Handles the response that the sequence has become strict. Callers draw directly from now on,
+     * so the remaining blocks are discarded: their values are earlier than those draws.
      */
     private @Nullable Granted keepNothing() {
         cache(1);

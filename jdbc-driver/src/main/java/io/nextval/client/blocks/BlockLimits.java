@@ -1,39 +1,42 @@
 package io.nextval.client.blocks;
 
-/** The limits of reserving ahead. */
+/** The limits for reserving blocks. */
 final class BlockLimits {
     /**
-     * Blocks of CACHE values in one reservation, at most. A JVM that dies loses at most two
-     * reservations, one in use and one ahead, and one block for each client but the first, so this
-     * bounds the loss by what the owner chose; it is large enough that CACHE 1000 serves 10 million
-     * values a second with a round trip in 25 ms.
+     * The most blocks of CACHE values in one reservation. A JVM that crashes loses at most two
+     * reservations, the current and the next, plus one block for each client but the first. The
+     * loss is thus bounded by a multiple of the sequence's CACHE. The limit lets CACHE 1000 serve
+     * 10 million values per second with a round trip of 25 ms.
      */
     static final long RESERVATION_BLOCKS_MAX = 256;
 
-    /** A reservation may have so many times the blocks of the one before. */
+    /** The largest factor by which a reservation may exceed the previous one. */
     static final long GROWTH = 4;
 
-    /**
-     * A reservation should last so long at the present rate: it covers short pauses of a server.
-     */
+    /** How long a reservation should last at the current rate, to cover short server pauses. */
     static final long COVER_NANOS = 100_000_000L;
 
-    /** The next one is asked for when what is left lasts so long, or four round trips if longer. */
+    /**
+     * The next reservation is due when the remaining values last this long, or four round trips if
+     * that is longer.
+     */
     static final long LEAD_NANOS = COVER_NANOS / 2;
 
-    /** And in the last part of a block's validity, this being how many parts it has. */
+    /** The next reservation is also due in the last of this many equal parts of a lease. */
     static final long VALIDITY_PARTS = 5;
 
-    /** A reservation ahead is given up after so long; callers then ask by themselves. */
+    /** The timeout of a background reservation. After it, callers reserve for themselves. */
     static final long AHEAD_TIMEOUT_NANOS = 5_000_000_000L;
 
-    /** How long the callers of one client wait for a reservation of another one. */
+    /** How long a caller waits for another client's reservation. */
     static final long PATIENCE_NANOS = 1_000_000_000L;
 
-    /** Reservations ahead under way in one client; beyond it, callers ask when they need to. */
+    /**
+     * The most background reservations in flight per client. Beyond it, callers reserve on demand.
+     */
     static final int THREADS_MAX = 8;
 
-    /** A thread without work ends after so long. */
+    /** An idle thread exits after this time. */
     static final int THREAD_IDLE_MILLIS = 5_000;
 
     /** How long a waiting caller may take to notice that it was cancelled. */

@@ -4,8 +4,8 @@ import io.nextval.client.connection.Peer;
 import io.nextval.client.settings.Assurance;
 
 /**
- * The server that reserved values came from.
+ * The server that granted a block.
  *
- * @param assurance what the client that asked for them relies on
+ * @param assurance how strongly the client that reserved the block verifies servers
  */
 public record BlockServer(Peer peer, Assurance assurance) {}

@@ -4,20 +4,20 @@ import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
 import io.nextval.wire.Granted;
 
-/** Where a sequence's values come from when they are not in a block. Any thread; calls block. */
+/** Reserves or draws a sequence's values on a server. Thread-safe; calls block. */
 public interface BlockSource {
-    /** Reserves up to {@code count} values, once. */
+    /** Reserves up to {@code count} values, exactly once. */
     Reservation reserve(long count, Deadline deadline) throws ClientException;
 
-    /** The next value, drawn now. */
+    /** Draws the next value directly. */
     long draw(Deadline deadline) throws ClientException;
 
-    /** The next {@code count} values, all or none, drawn now. */
+    /** Draws the next {@code count} values directly, all or none. */
     Granted draw(long count, Deadline deadline) throws ClientException;
 
-    /** Whether values that another client was given may be handed out as if this one had been. */
+    /** Returns whether this client may issue values that another client reserved on this server. */
     boolean trusts(BlockServer server);
 
-    /** What a caller is told whose time was up before there was a value for it. */
+    /** Returns the error for a caller that timed out before it got a value. */
     ClientException noValue(Deadline deadline, String reason);
 }

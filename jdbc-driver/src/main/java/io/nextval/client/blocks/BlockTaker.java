@@ -7,16 +7,17 @@ import io.nextval.wire.Granted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's way to the reserved values of a sequence, which it shares with the other clients of
- * the JVM. Any thread. A value that is there is taken without a lock and without allocating; a
- * caller waits only when nothing is left, and the next reservation is asked for before that.
+ * One client's access to the blocks of a sequence, which it shares with the JVM's other clients.
+ * Thread-safe. Taking an available value needs no lock and no allocation. A caller waits only when
+ * no value is left, and the next reservation is requested before that happens.
  *
- * <p>The clients may have logged in as different users. What one has reserved another may take only
- * while a block is valid that it has reserved <em>itself</em>: then a server has found that its
- * user may draw from this sequence, and a REVOKE does not return before that block is over.
+ * <p>The clients may be logged in as different users. A client may take from another client's
+ * blocks only while it holds an unexpired lease that it reserved <em>itself</em>, its
+ * <em>permission</em>. The server checked the user's privilege on the sequence when it granted that
+ * lease, and a REVOKE does not return before the lease has expired.
  *
- * <p>They may also have asked for different proof of who the servers are. So each takes only what
- * was reserved with as much assurance as it wants itself, see {@link BlockSource#trusts}.
+ * <p>The clients may also verify servers differently, for example with different TLS modes. Each
+ * takes only from blocks that meet its own requirements; see {@link BlockSource#trusts}.
  */
 public final class BlockTaker {
     private final BlockCache blocks;
@@ -24,19 +25,17 @@ public final class BlockTaker {
     private final AheadThreads threads;
     private final Runnable ahead = this::reserveAhead;
 
-    /** What this client has reserved last, and so its permission. */
+    /** The block that this client reserved last. Its lease is the client's permission. */
     private volatile Block own = Block.NONE;
 
-    /**
-     * What was found last to be good enough for this client. Racy: finding out twice is harmless.
-     */
+    /** The last block that this client found it can trust. A race only repeats the check. */
     private Block trusted = Block.NONE;
 
-    /** The permission that was to be renewed last. Racy: renewing twice is harmless. */
+    /** The last permission whose renewal was requested. A race only repeats the renewal. */
     private Block renewed = Block.NONE;
 
     /**
-     * @param source where this client gets values from, under its user
+     * @param source reserves and draws values as this client's user
      * @param threads shared by all sequences of the client
      */
     public BlockTaker(BlockCache blocks, BlockSource source, AheadThreads threads) {
@@ -45,7 +44,7 @@ public final class BlockTaker {
         this.threads = threads;
     }
 
-    /** Whether the sequence is one with a CACHE, as far as is known. */
+    /** Returns whether the sequence is known to have a CACHE. */
     public boolean hasCache() {
         return blocks.hasCache();
     }
@@ -79,8 +78,8 @@ public final class BlockTaker {
     }
 
     /**
-     * The next {@code count} values, all or none. What is left of a block is thrown away if it is
-     * too little; more values than the sequence's CACHE are drawn directly.
+     * The next {@code count} values, all or none. The rest of a block is discarded if it is too
+     * small. A request for more values than the sequence's CACHE is drawn directly.
      */
     public Granted next(long count, Deadline deadline) throws ClientException {
         Block permission = own;
@@ -93,12 +92,15 @@ public final class BlockTaker {
         return late == null ? source.draw(count, deadline) : late;
     }
 
-    /** The sequence's CACHE, as a server has just said; 1 means that nothing is kept. */
+    /** Records the sequence's CACHE as a server has just reported it; 1 means strict. */
     public void cache(long values) {
         blocks.cache(values);
     }
 
-    /** A server gave out values directly; called before any of them is returned to a caller. */
+    /**
+     * Discards the reserved values after a direct draw. Must be called before any value of that
+     * draw is returned to a caller.
+     */
     public void passed() {
         blocks.passed();
     }
@@ -107,13 +109,15 @@ public final class BlockTaker {
         return source;
     }
 
-    /** Whether this client may take from the block; to be asked after the claim, too. */
+    /** Returns whether this client may take from the block. Check it again after the claim. */
     boolean mayTakeFrom(Block block) {
         Block permission = own;
         return permission.isOfSequenceOf(block) && permission.leftNanos() > 0 && trusts(block);
     }
 
-    /** Whether this client takes what comes from there. */
+    /**
+     * Returns whether this client reserved the block itself or trusts the server that granted it.
+     */
     boolean trusts(Block block) {
         if (block == trusted) {
             return true;
@@ -129,15 +133,16 @@ public final class BlockTaker {
         return own.leftNanos() > 0;
     }
 
-    /** Whether it is time to renew it, if there is any. */
+    /** Returns whether this client's permission is missing or due for renewal. */
     boolean needsPermission() {
         Block permission = own;
         return permission.isLate(permission.leftNanos());
     }
 
     /**
-     * Who reserves what comes after the block, so that both take from it: this client, unless the
-     * one that reserved the block asks for more.
+     * Returns the client that should reserve the block after this one, so that both clients trust
+     * it. That is this client, unless the client that reserved {@code block} has stricter server
+     * verification.
      */
     BlockTaker successor(Block block) {
         BlockTaker before = block.reservedBy();
@@ -151,8 +156,8 @@ public final class BlockTaker {
     }
 
     /**
-     * Whether the values that were claimed up to {@code last} may be handed out now. Asks for the
-     * next reservation if it is time to.
+     * Returns whether the values claimed up to index {@code last} may be issued now. Starts the
+     * next reservation in the background if it is due.
      */
     private boolean mayTake(Block permission, Block block, long last) {
         long nanos = System.nanoTime();
@@ -179,7 +184,7 @@ public final class BlockTaker {
         try {
             blocks.reserveAhead(this);
         } catch (ClientException e) {
-            // who needs a value asks again, and is told
+            // A caller that needs a value reserves again, and gets the error then.
         }
     }
 }

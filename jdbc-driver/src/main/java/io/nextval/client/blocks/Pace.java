@@ -1,8 +1,8 @@
 package io.nextval.client.blocks;
 
 /**
- * How fast values are used up, and so how many to reserve and when. Not thread-safe: guarded by the
- * lock of its {@link BlockCache}.
+ * Estimates the rate at which values are consumed, and from it how many to reserve and when. Not
+ * thread-safe: guarded by the lock of its {@link BlockCache}.
  */
 final class Pace {
     private double perNano;
@@ -12,10 +12,10 @@ final class Pace {
     private long blocks;
 
     /**
-     * How many values to ask for now, as whole blocks of {@code cache}: what is used up in {@link
-     * BlockLimits#COVER_NANOS}, at least {@code waiting}.
+     * Returns how many values to reserve now, in whole blocks of {@code cache}. The target is the
+     * consumption in {@link BlockLimits#COVER_NANOS}, or {@code waiting} if that is more.
      *
-     * @param used values handed out so far
+     * @param used the values issued so far
      */
     long values(long cache, long waiting, long used, long nowNanos) {
         if (blocks > 0) {
@@ -33,7 +33,9 @@ final class Pace {
         roundTripNanos = Math.max((double) nanos, roundTripNanos + (nanos - roundTripNanos) / 8);
     }
 
-    /** Index in a block of so many values at which the next reservation should be asked for. */
+    /**
+     * Returns the index in a block of {@code count} values at which the next reservation is due.
+     */
     long aheadAt(long count) {
         double lead = Math.max(BlockLimits.LEAD_NANOS, 4 * roundTripNanos);
         double needed = Math.ceil(perNano * lead);

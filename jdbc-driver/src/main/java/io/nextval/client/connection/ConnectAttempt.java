@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.Socket;
 
-/** One attempt to connect. Made by one thread, given up by any: that closes its socket. */
+/**
+ * One attempt to connect. One thread runs it; any thread may cancel it, which closes its socket.
+ */
 public final class ConnectAttempt {
     private volatile @Nullable Socket socket;
     private volatile boolean givenUp;
@@ -35,7 +37,7 @@ public final class ConnectAttempt {
         try {
             socket.close();
         } catch (IOException e) {
-            // closed is closed
+            // The socket is being discarded, so the error does not matter.
         }
     }
 }

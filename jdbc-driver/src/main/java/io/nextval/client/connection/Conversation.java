@@ -13,9 +13,9 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 
-/** The frames of a handshake, one after the other, until a deadline. Used by one thread. */
+/** Sends and receives the frames of a handshake, with one deadline. Used by one thread. */
 final class Conversation {
-    /** The request id of all of them. */
+    /** The request id of all handshake frames. */
     private static final int ID = 1;
 
     private final Socket socket;
@@ -35,10 +35,11 @@ final class Conversation {
     }
 
     /**
-     * The next frame of the server.
+     * Returns the server's next frame.
      *
-     * @throws Handshake.Mismatch if it is none, or if the server does not speak our version
-     * @throws ClientException if the server refuses the credentials, which are wrong at every node
+     * @throws Handshake.Mismatch if the bytes are not a frame, or the server does not support the
+     *     client's protocol version
+     * @throws ClientException if the server rejects the credentials, as every other node would
      */
     Frame receive() throws IOException, ClientException {
         try {
@@ -59,7 +60,7 @@ final class Conversation {
         }
     }
 
-    /** From here on the link reads. */
+    /** Ends the handshake and returns the input, which the link reads from now on. */
     FrameInput input() {
         input.handshakeDone();
         return input;

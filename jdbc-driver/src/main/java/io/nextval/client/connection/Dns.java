@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The resolver of the JVM, asked anew for each connection; how long an answer of it is used again
- * is the JVM's setting {@code networkaddress.cache.ttl}. Its lookups cannot be given up, so each
- * has a thread of its own, which all that wait for the same name share: a name server that does not
- * answer costs one thread for each name.
+ * The JVM's resolver. It is queried for each connection, and caches its results as the JVM's
+ * setting {@code networkaddress.cache.ttl} specifies. A lookup cannot be cancelled, so it runs on
+ * its own thread, and concurrent callers for the same name share it. An unresponsive name server
+ * thus costs one thread per name.
  */
 public final class Dns implements Resolver {
     public static final Dns OF_THE_JVM = new Dns();
@@ -47,7 +47,7 @@ public final class Dns implements Resolver {
         }
     }
 
-    /** The addresses of a host, without waiting. Others share the future: do not complete it. */
+    /** Looks up a host without blocking. Callers share the future and must not complete it. */
     public CompletableFuture<List<InetAddress>> find(String host) {
         CompletableFuture<List<InetAddress>> fresh = new CompletableFuture<>();
         if (isLiteral(host)) {
@@ -82,7 +82,7 @@ public final class Dns implements Resolver {
         }
     }
 
-    /** Such a text is read and not looked up. */
+    /** Returns whether the host is an IP address, which is parsed without a lookup. */
     private static boolean isLiteral(String host) {
         return host.indexOf(':') >= 0
                 || host.chars().allMatch(c -> c == '.' || (c >= '0' && c <= '9'));

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
  * reply cannot reach an abandoned exchange.
  */
 public final class Exchange {
-    /** Hands out the values of an answer at once, on the thread that reads the link. */
+    /** Distributes the values of a response immediately, on the thread that reads the link. */
     public interface Receiver {
-        /** The values of an answer, whichever frame they came in; null for any other answer. */
+        /** Returns the values in a response of any frame type, or null if it has none. */
         @Nullable Granted granted(Frame answer);
 
         /** Called by the link's reader: gives each caller its value. */
@@ -32,7 +32,9 @@ public final class Exchange {
 
     public final long sentNanos = System.nanoTime();
 
-    /** Who drives this exchange; woken when it ends, when it is overdue, and to read. */
+    /**
+     * The thread that drives this exchange; woken when it ends, when it is overdue, and to read.
+     */
     public volatile Thread waiter;
 
     /** The waiter is busy elsewhere and cannot take the reader role soon. */
@@ -51,8 +53,8 @@ public final class Exchange {
     }
 
     /**
-     * A request that nobody waits for. Its reply is given to {@code listener}, which must be quick,
-     * by whoever reads the link next for another one.
+     * Creates a request that no thread waits for. The thread that next reads the link for another
+     * request passes the reply to {@code listener}, which must return quickly.
      */
     public Exchange(Link link, Frame request, Consumer<Frame> listener) {
         this.link = link;
@@ -76,8 +78,9 @@ public final class Exchange {
     }
 
     /**
-     * Called by the link's reader, which wakes the threads in {@code wakes} afterwards. Values for
-     * a receiver are handed out first, and wake their callers; the driving one is among them.
+     * Called by the link's reader, which wakes the threads in {@code wakes} afterwards. If the
+     * reply has values for a receiver, the receiver distributes them first and adds their callers
+     * to {@code wakes}, including the thread that drives the exchange.
      */
     void replied(Frame frame, WakeList wakes) {
         Granted granted = receiver == null ? null : receiver.granted(frame);

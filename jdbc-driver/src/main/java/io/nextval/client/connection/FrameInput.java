@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Cuts a socket's bytes into frames; used by one thread at a time. A read that times out takes
+ * Splits a socket's bytes into frames; used by one thread at a time. A read that times out consumes
  * nothing, so it can be repeated.
  */
 final class FrameInput {
@@ -34,7 +34,7 @@ final class FrameInput {
         frameBytesMax = WireLimits.FRAME_BYTES_MAX;
     }
 
-    /** Reads what is there, waiting for at least one byte as long as the socket's timeout says. */
+    /** Reads the available bytes. Waits for at least one, up to the socket's timeout. */
     void fill() throws IOException {
         byte[] bytes = view.array();
         if (start == end) {

@@ -61,7 +61,7 @@ final class FrameOutput {
     /**
      * Queues a frame; the caller must then call {@link #gather} or {@link #flush}. Returns false if
      * the frame is large, the queue is full, or a large write is in progress: a caller that times
-     * out behind that write should learn that nothing was sent.
+     * out waiting for that write should learn that nothing was sent.
      */
     boolean offer(Exchange exchange, byte[] frame) {
         if (frame.length >= LARGE_BYTES || mayBlock || queued.get() >= ClientLimits.EXCHANGES_MAX) {

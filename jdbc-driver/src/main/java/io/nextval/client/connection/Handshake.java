@@ -22,12 +22,12 @@ import java.util.Map;
 
 import javax.net.ssl.SSLException;
 
-/** Opens a link: connects, starts TLS, says Hello, logs in, and checks the Welcome. */
+/** Opens a link: connects, starts TLS, sends Hello, logs in, and checks the Welcome. */
 public final class Handshake {
     /** The oldest version of the protocol that this client speaks. */
     private static final int VERSION_MIN = 4;
 
-    /** The peer answered, but not as the Nextval server that was looked for. */
+    /** The peer answered, but is not the expected Nextval server. */
     static final class Mismatch extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -41,10 +41,10 @@ public final class Handshake {
     /**
      * Opens a link to this address of the endpoint's host.
      *
-     * @param deadline when all of it must be done, as {@link System#nanoTime()}
-     * @throws IOException with a text that can follow the name of the endpoint
-     * @throws ClientException 28xxx if the server refuses the credentials, or asks for some and
-     *     there are none
+     * @param deadline when the whole handshake must be complete, as {@link System#nanoTime()}
+     * @throws IOException with a message that can follow the endpoint's name in a sentence
+     * @throws ClientException 28xxx if the server rejects the credentials, or requires some and
+     *     none are set
      */
     public static Link open(
             Endpoint endpoint,
@@ -94,7 +94,7 @@ public final class Handshake {
         }
     }
 
-    /** Says Hello on a socket that is connected and secured, and logs in if the server asks. */
+    /** Sends Hello on a connected and secured socket, and logs in if the server requires it. */
     static Welcome introduce(ClientSettings settings, Socket secured, Conversation talk)
             throws IOException, ClientException {
         Login login = new Login(settings, secured, talk);

@@ -27,24 +27,33 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A connection to one node, shared by all threads. {@link #start} sends a request, {@link #await}
- * waits for its end.
+ * A connection to one node. {@link #start} sends a request, and {@link #await} waits until its
+ * exchange ends. Thread-safe.
  *
- * <p>Who reads: of the threads that wait, one has the reader role; it reads the socket, ends the
- * exchanges of all, and hands the role on when its own has ended. A lone caller so needs no other
- * thread. <b>Invariant:</b> while an exchange is in the table, either a thread has the role, or the
+ * <p>One of the waiting threads has the <em>reader role</em>: it reads the socket, ends the
+ * exchanges of all threads, and passes the role on when its own exchange has ended. A single caller
+ * therefore needs no other thread.
+ *
+ * <p><b>Invariant:</b> while an exchange is in the table, either a thread has the role, or the
  * waiter of one such exchange has been unparked since the role became free and will take it. It
- * holds because (1) a waiter publishes its exchange before it tries for the role, and a reader
- * frees the role before it looks at the table, so one of the two sees the other; (2) whoever leaves
- * {@link #await}, for whatever reason, looks again, and so does who takes back an exchange, whose
- * waiter may have been the one that was woken; (3) closing the link ends all exchanges. It would
- * break if an exchange's {@code waiter} were a thread that does not end up in {@link #await} when
- * woken.
+ * holds for three reasons:
  *
- * <p>Reads time out every few milliseconds (the tick) so that the reader can look for overdue
- * exchanges, whose waiters may not know yet that they lead a round. Nothing is consumed by such a
- * timeout. Interrupts are put aside while waiting: a platform thread's read does not notice them; a
- * virtual thread's read closes the socket, which costs a reconnect and a retry, but no number.
+ * <ol>
+ *   <li>A waiter publishes its exchange before it tries to take the role, and a reader frees the
+ *       role before it scans the table, so one of the two sees the other.
+ *   <li>A thread that leaves {@link #await}, for any reason, scans the table again. So does a
+ *       thread that abandons an exchange, whose waiter may be the one that was woken.
+ *   <li>Closing the link ends all exchanges.
+ * </ol>
+ *
+ * <p>The invariant would break if an exchange's {@code waiter} were a thread that does not enter
+ * {@link #await} when it is woken.
+ *
+ * <p>Reads time out at a short interval (the tick) so that the reader can wake the waiters of
+ * overdue exchanges, which may not know yet that they lead a batch. Such a timeout consumes no
+ * bytes. Interrupts are deferred while a thread waits. A platform thread's read ignores them. An
+ * interrupt during a virtual thread's read closes the socket, which costs a reconnect and a retry,
+ * but loses no number.
  */
 public final class Link {
     private static final int MASK = ClientLimits.EXCHANGES_MAX - 1;
@@ -72,7 +81,7 @@ public final class Link {
     private final AtomicInteger lastId = new AtomicInteger();
     private final AtomicReference<@Nullable IOException> closedBy = new AtomicReference<>();
 
-    /** When the last byte came; older than the truth only while nobody reads. */
+    /** When the last byte was read. It lags behind the last arrival only while no thread reads. */
     private volatile long lastReadNanos = System.nanoTime();
 
     private volatile long pingedNanos = lastReadNanos;
@@ -81,8 +90,8 @@ public final class Link {
     private volatile int concurrency;
 
     /**
-     * A link over {@code secured}, which runs over {@code socket} or is the same. Closing the link
-     * closes the latter: that waits for nobody.
+     * Creates a link over {@code secured}, which wraps {@code socket} or is the same object.
+     * Closing the link closes {@code socket}, because that does not wait for other threads.
      */
     Link(
             Endpoint endpoint,
@@ -106,7 +115,7 @@ public final class Link {
         return endpoint;
     }
 
-    /** Which address of the endpoint's host it leads to. */
+    /** Returns the address of the endpoint's host that the link is connected to. */
     public InetAddress address() {
         return socket.getInetAddress();
     }
@@ -115,17 +124,20 @@ public final class Link {
         return welcome;
     }
 
-    /** Who is at the other end. */
+    /** Returns the server at the other end. */
     public Peer peer() {
         return peer;
     }
 
-    /** Whether it takes requests. */
+    /** Returns whether the link accepts requests. */
     public boolean isOpen() {
         return closedBy.get() == null && !retired.get();
     }
 
-    /** Takes no more requests, and closes when those in flight have ended. False if it did. */
+    /**
+     * Stops accepting requests, and closes the link when those in flight have ended. Returns false
+     * if it was already retired.
+     */
     public boolean retire() {
         boolean first = retired.compareAndSet(false, true);
         closeIfUnused();
@@ -225,8 +237,8 @@ public final class Link {
     }
 
     /**
-     * Says that the exchange's waiter will be busy elsewhere for a while, so that it is not the one
-     * the reader role is handed to.
+     * Declares that the exchange's waiter will be busy elsewhere for a while, so that the reader
+     * role is not passed to it.
      */
     public void leave(Exchange exchange) {
         exchange.away = true;
@@ -234,8 +246,8 @@ public final class Link {
     }
 
     /**
-     * Takes a request back whose reply is no longer wanted here. False if it has ended, or is just
-     * about to.
+     * Withdraws a request whose reply is no longer needed. Returns false if the exchange has ended
+     * or is about to end.
      */
     public boolean abandon(Exchange exchange) {
         boolean taken = release(exchange.requestId & MASK, exchange);
@@ -245,7 +257,7 @@ public final class Link {
         return taken;
     }
 
-    /** Closes the link and ends all exchanges as lost; the first cause stays. */
+    /** Closes the link and ends all exchanges as lost. Only the first cause is kept. */
     public void close(IOException cause) {
         if (!closedBy.compareAndSet(null, cause)) {
             return;
@@ -264,7 +276,10 @@ public final class Link {
         }
     }
 
-    /** Since when a ping has been unanswered, or {@code nowNanos} after sending a new one. */
+    /**
+     * Returns when the unanswered ping was sent. If there is none, sends one and returns {@code
+     * nowNanos}.
+     */
     public long pingedSince(long nowNanos) {
         long pinged = pingedNanos;
         if (pinged - lastReadNanos > 0) {
@@ -331,7 +346,7 @@ public final class Link {
         }
     }
 
-    /** Lets one other waiter take the reader role, if nobody has it and somebody needs it. */
+    /** Wakes one other waiter to take the reader role, if it is free and a request is in flight. */
     private void handOn(Exchange own) {
         if (inFlight.get() == 0 || reading.get()) {
             return;

@@ -6,7 +6,7 @@ import io.nextval.client.Deadline;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Locking with a deadline that puts interrupts aside. */
+/** Acquires locks with a deadline. An interrupt does not end the wait, and stays pending. */
 public final class Locks {
     private Locks() {}
 

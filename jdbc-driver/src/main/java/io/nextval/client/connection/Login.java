@@ -30,9 +30,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Logs in by SCRAM-SHA-256 (RFC 5802, RFC 7677), bound to the TLS connection if there is one. The
- * password is proved and not sent, and the server must prove that it knows the user as well: one
- * that does not is refused as an impostor, though others may be tried.
+ * Logs in with SCRAM-SHA-256 (RFC 5802, RFC 7677), with channel binding if the connection uses TLS.
+ * The client proves that it knows the password without sending it, and the server must prove that
+ * it has the user's verifier. A server that cannot is rejected as an impostor, but other hosts may
+ * still be tried.
  */
 final class Login {
     private final ClientSettings settings;
@@ -48,7 +49,7 @@ final class Login {
                         : Tls.channelBinding(socket);
     }
 
-    /** The server has asked for a login; Welcome comes next if this returns. */
+    /** Runs the login that the server has requested. If it succeeds, the next frame is Welcome. */
     void run(Authenticate offer) throws IOException, ClientException {
         List<String> mechanisms = usable(offer);
         if (settings.user().isEmpty()) {
@@ -85,7 +86,7 @@ final class Login {
         }
     }
 
-    /** A server that asks for no login binds nothing. */
+    /** Handles a server that requests no login, which rules out channel binding. */
     void none() throws Handshake.Mismatch {
         if (settings.channelBinding() == ChannelBindingMode.REQUIRE) {
             throw new Handshake.Mismatch(
@@ -125,7 +126,7 @@ final class Login {
     }
 
     private ScramClient scram(List<String> mechanisms, char[] password) {
-        // The name that counts is the one in Hello; the library wants one that is not empty.
+        // The server uses the user name in Hello, but the library requires a non-empty one.
         ScramClient.PasswordBuildStage builder =
                 ScramClient.builder().advertisedMechanisms(mechanisms).username("*");
         Password.Keys keys = settings.password().keys();

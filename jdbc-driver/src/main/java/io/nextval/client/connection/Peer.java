@@ -7,21 +7,21 @@ import java.net.Socket;
 import java.util.UUID;
 
 /**
- * The server at the other end of a link, as far as it can be told from others.
+ * The identity of the server at the other end of a link.
  *
- * @param node what it calls itself
- * @param incarnation the number of its process, which it says itself
- * @param key fingerprint of the public key for which the TLS handshake has proven that it holds the
- *     private one; else {@link #LOOPBACK} or {@link #OPEN}
+ * @param node the node id that the server reports
+ * @param incarnation the random id of its process, also self-reported
+ * @param key the fingerprint of the public key whose private key the server proved to hold in the
+ *     TLS handshake; without TLS, {@link #LOOPBACK} or {@link #OPEN}
  */
 public record Peer(String node, UUID incarnation, String key) {
-    /** No TLS, but nothing leaves this machine. */
+    /** No TLS, on a loopback connection. */
     static final String LOOPBACK = "loopback";
 
-    /** No TLS. */
+    /** No TLS, on any other connection. */
     static final String OPEN = "open";
 
-    /** Who has said Welcome on this socket. */
+    /** Identifies the server that sent this Welcome on this socket. */
     static Peer of(Welcome welcome, Socket secured) {
         String key = Tls.serverKey(secured);
         if (key == null) {

@@ -21,24 +21,25 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Tries several endpoints, and the several addresses of each, until one gives a link: the next one
- * a moment after the one before, or as soon as that has failed (after RFC 8305, "Happy Eyeballs").
- * The first good link wins and the other attempts are given up. Each attempt has a short-lived
- * thread, so that nobody's interrupt or deadline ends it; any thread may wait for the outcome.
+ * Tries several endpoints, and all addresses of each, until one yields a link. Each attempt starts
+ * shortly after the previous one, or as soon as that one has failed (as in RFC 8305, "Happy
+ * Eyeballs"). The first usable link wins, and the other attempts are cancelled. Each attempt runs
+ * on its own short-lived thread, so that no caller's interrupt or deadline ends it. Any thread may
+ * wait for the outcome.
  *
- * <p>Credentials that a server refuses end the race: they are wrong at every node.
+ * <p>If a server rejects the credentials, the race ends, because every node would reject them.
  */
 public final class Race {
-    /** How long an attempt is alone before the next one starts. */
+    /** The delay between the starts of two attempts. */
     public static final long STAGGER_NANOS = 250_000_000L;
 
-    /** Opens a link to one address, completely: one that is of no use is closed and an error. */
+    /** Opens a usable link to one address. If the link is unusable, it throws instead. */
     public interface Way {
         Link open(Endpoint endpoint, InetAddress address, ConnectAttempt attempt)
                 throws IOException, ClientException;
     }
 
-    /** Without an address it is looked up first. */
+    /** An endpoint to try. If the address is null, the host is resolved first. */
     private record Target(Endpoint endpoint, @Nullable InetAddress address) {}
 
     private final Resolver resolver;
@@ -63,7 +64,7 @@ public final class Race {
 
     /**
      * Starts a race, which ends at {@code limitNanos} at the latest. {@code winner} is called
-     * before anybody gets the link.
+     * before any waiting thread gets the link.
      */
     public static Race start(
             List<Endpoint> endpoints,
@@ -88,7 +89,7 @@ public final class Race {
         return outcome.isCompletedExceptionally();
     }
 
-    /** Tells the reason for each endpoint if all of them fail. */
+    /** Registers a listener that gets the reason for each endpoint if all of them fail. */
     public void ifUnreachable(Consumer<String> told) {
         var unused =
                 outcome.whenComplete(
@@ -99,7 +100,7 @@ public final class Race {
                         });
     }
 
-    /** The link; null if the race is still on at that time. */
+    /** Returns the link, or null if the race is still running at {@code untilNanos}. */
     public @Nullable Link await(long untilNanos) throws IOException, ClientException {
         boolean interrupted = false;
         try {
@@ -122,7 +123,7 @@ public final class Race {
         }
     }
 
-    /** The same for a call, which may end before that. */
+    /** As {@link #await(long)}, but also returns null when the caller's deadline is over. */
     public @Nullable Link await(long untilNanos, Deadline deadline)
             throws IOException, ClientException {
         while (true) {
@@ -172,7 +173,7 @@ public final class Race {
         }
     }
 
-    /** Under the lock. An attempt that is started meanwhile takes this one's place. */
+    /** Schedules the next attempt, which is skipped if another starts first. Requires the lock. */
     private void startNextLater() {
         int now = started;
         later(
@@ -215,7 +216,7 @@ public final class Race {
         }
     }
 
-    /** The other addresses of a host come after the first ones of the other hosts. */
+    /** Queues a host's other addresses after the first addresses of the other hosts. */
     private void add(Endpoint endpoint, List<InetAddress> others) {
         lock.lock();
         try {
@@ -267,7 +268,9 @@ public final class Race {
         }
     }
 
-    /** Without a winner. {@code rest} is the reason of those that have none of their own. */
+    /**
+     * Ends the race without a winner. {@code rest} is the reason for endpoints that have none yet.
+     */
     private void end(String rest, @Nullable ClientException refused) {
         Exception cause;
         lock.lock();
@@ -309,7 +312,7 @@ public final class Race {
         others.forEach(ConnectAttempt::giveUp);
     }
 
-    /** On the timer thread of the JDK, so the task must be short. */
+    /** Runs the task on the JDK's timer thread, so it must be short. */
     private static void later(long nanos, Runnable task) {
         CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
     }

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 
-/** Finds the addresses of a host; any thread. */
+/** Resolves the addresses of a host. Thread-safe. */
 public interface Resolver {
     /**
-     * The addresses of this moment, at least one.
+     * Returns the host's current addresses, at least one.
      *
-     * @throws IOException with a text for the user if there is none, or not until the deadline
+     * @throws IOException with a message for the user, if the host has no address or the lookup
+     *     times out
      */
     List<InetAddress> addresses(String host, long deadlineNanos) throws IOException;
 }

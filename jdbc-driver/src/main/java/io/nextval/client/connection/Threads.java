@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of the client: daemons that live as long as one attempt to connect, and a timer and
- * pools whose threads end when they are idle. They take over nothing from whoever starts them.
+ * Creates the client's daemon threads: one for each connection attempt, and a timer and pools whose
+ * threads exit when idle. They inherit no thread-local values from the starting thread.
  */
 public final class Threads {
     private static final int IDLE_SECONDS = 5;
@@ -33,7 +33,7 @@ public final class Threads {
                 shared(name));
     }
 
-    /** Runs a short task after that time, whatever the callers' own threads and pools are at. */
+    /** Runs a short task after a delay, even if the application's threads and pools are busy. */
     public static Future<?> later(long millis, Runnable task) {
         return TIMER.schedule(task, millis, TimeUnit.MILLISECONDS);
     }

@@ -2,7 +2,7 @@ package io.nextval.client.connection;
 
 import java.io.IOException;
 
-/** None of several places could be connected to; the message has a reason for each. */
+/** No endpoint was reachable. The message gives a reason for each. */
 public final class Unreachable extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class Unreachable extends IOException {
         this.mismatch = mismatch;
     }
 
-    /** Whether all of them answered, but as something else than the server that was looked for. */
+    /** Returns whether every endpoint answered, but none was the expected server. */
     public boolean isMismatch() {
         return mismatch;
     }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Threads to wake once the reader role is released; owned by one reader. Waking is put off so that
- * nobody wakes only to find the role taken, and so that what must be sent is on its way first.
+ * The threads to wake once the reader role is released; owned by one reader. Waking is deferred so
+ * that no thread wakes only to find the role taken, and so that pending requests are sent first.
  */
 public final class WakeList {
     private static final @Nullable Thread[] NONE = {};

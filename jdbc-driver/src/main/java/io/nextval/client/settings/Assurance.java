@@ -2,13 +2,13 @@ package io.nextval.client.settings;
 
 import io.nextval.client.tls.TlsSettings;
 
-/** What a client has asked for, so that it can rely on who is at the other end; weakest first. */
+/** How strongly a client's settings require it to verify the server; weakest first. */
 public enum Assurance {
-    /** Nothing. */
+    /** Neither encryption nor server authentication. */
     NONE,
-    /** Encryption. Who listens is kept out, and who puts himself in between is not. */
+    /** Encryption only. It protects against eavesdropping, but not against a man in the middle. */
     ENCRYPTED,
-    /** That the server proves who it is: by its certificate, or by a login bound to it. */
+    /** The server is authenticated, by its certificate or by a login with channel binding. */
     CHECKED;
 
     public static Assurance of(ClientSettings settings, boolean loopback) {

@@ -2,10 +2,10 @@ package io.nextval.client.settings;
 
 /** Whether a login is bound to the TLS connection that it runs over. */
 public enum ChannelBindingMode {
-    /** If the server can. */
+    /** Uses channel binding if the server supports it. */
     PREFER,
-    /** The server is refused if it cannot, and if it asks for no login. */
+    /** Rejects a server that does not support channel binding or does not request a login. */
     REQUIRE,
-    /** Never. */
+    /** Never uses channel binding. */
     DISABLE
 }

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What connections must have in common to share one client.
+ * The settings that connections must have in common to share one client.
  *
  * @param endpoints the hosts of the URL, tried in this order
- * @param embedded if given, the endpoint is that of a node which is started in this JVM
- * @param user who logs in; empty for nobody
+ * @param embedded a node to start in this JVM, which then is the only endpoint; null for none
+ * @param user the user name; empty for none
  * @param connectTimeoutMillis how long one attempt may take to get a TCP connection
- * @param loginTimeoutMillis how long it may take in all, with TLS, Hello and the login, and the
- *     topology if that is asked for
+ * @param loginTimeoutMillis how long the whole attempt may take, including TLS, Hello, the login
+ *     and any topology request
  * @param answerTimeoutMillis how long a node may stay silent before its requests are sent elsewhere
  */
 public record ClientSettings(
@@ -36,7 +36,7 @@ public record ClientSettings(
         endpoints = List.copyOf(endpoints);
     }
 
-    /** Without a password, with nothing said about TLS, and one time for connecting and login. */
+    /** Creates settings with no password, default TLS, and one timeout for connecting and login. */
     public ClientSettings(
             List<Endpoint> endpoints,
             @Nullable Embedded embedded,
@@ -63,7 +63,7 @@ public record ClientSettings(
         return with(others, applicationName);
     }
 
-    /** Without endpoints and the application's name. */
+    /** Returns these settings without the endpoints and the application name. */
     public ClientSettings anonymous() {
         return with(List.of(), "");
     }

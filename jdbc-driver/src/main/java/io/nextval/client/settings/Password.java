@@ -13,9 +13,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A password, or the keys that SCRAM makes of one; shown nowhere. Two are equal if their texts or
- * keys are; what they are compared by is a hash under a key of this JVM, so that neither equality
- * nor the hash code tells of the text.
+ * A password, or the SCRAM keys derived from one. It is never printed. Two instances are equal if
+ * their texts or keys are. They are compared by an HMAC with a random key per JVM, so that neither
+ * {@code equals} nor {@code hashCode} leaks the text.
  */
 public final class Password {
     /** No password. */
@@ -28,8 +28,8 @@ public final class Password {
     private final byte[] hash;
 
     /**
-     * What SCRAM-SHA-256 makes of a password and a verifier's salt. Who has the client key can log
-     * in as long as the user has that verifier.
+     * The keys that SCRAM-SHA-256 derives from a password and a verifier's salt. The client key is
+     * sufficient to log in for as long as the user has that verifier.
      */
     @SuppressWarnings("ArrayRecordComponent") // compared as part of a password, by its hash
     public record Keys(byte[] client, byte[] server) {
@@ -51,12 +51,12 @@ public final class Password {
         this.hash = hash(ByteBuffer.wrap(keys.client));
     }
 
-    /** The password with this text; an empty one is none. */
+    /** Returns the password with this text, or {@link #NONE} if the text is empty. */
     public static Password of(String text) {
         return text.isEmpty() ? NONE : new Password(text);
     }
 
-    /** The keys of a password that nobody here knows. */
+    /** Returns a password of which only the SCRAM keys are known. */
     public static Password of(Keys keys) {
         return new Password(keys);
     }
@@ -70,7 +70,7 @@ public final class Password {
         return keys;
     }
 
-    /** A copy, for whoever logs in; to be wiped after use. */
+    /** Returns a copy of the text, which the caller must wipe after use. */
     public char[] chars() {
         return text.clone();
     }

@@ -12,7 +12,7 @@ import java.util.Locale;
 
 /**
  * The channel binding {@code tls-server-end-point} of RFC 5929 §4: the hash of the server's
- * certificate, by which SCRAM notices that somebody sits between client and server.
+ * certificate, by which SCRAM detects a man in the middle.
  */
 public final class ChannelBinding {
     /** Name of the binding in SCRAM's first message. */

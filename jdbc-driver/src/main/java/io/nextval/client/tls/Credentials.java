@@ -28,7 +28,7 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /**
-     * Reads both from PEM files and checks that they belong together.
+     * Reads a certificate chain and its key from PEM files, and checks that they match.
      *
      * @param certSetting name of the setting that names the certificate's file
      * @param keySetting name of the setting that names the key's file
@@ -75,8 +75,8 @@ public record Credentials(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /**
-     * Offers this certificate whenever its kind of key is asked for, whatever authorities the other
-     * side names: it shall be the one to say that it does not know ours.
+     * Returns a key manager that offers this certificate whenever its key type is requested,
+     * whichever CAs the peer lists. The peer can then report that it does not trust the issuer.
      */
     public X509ExtendedKeyManager keyManager() {
         return new OneKey(this);

@@ -7,14 +7,15 @@ import java.net.Socket;
 import java.net.SocketException;
 
 /**
- * The socket of a connection that is being opened. Until {@link #opened}, a write that fails is no
- * error: a server that refuses a client while that still writes has said why, which the next read
- * brings, and if there is nothing to read, that fails. So a write must be followed by a read.
+ * The socket of a connection that is being opened. Until {@link #opened}, it ignores failed writes.
+ * A server that rejects a client while the client is still writing has sent its reason, which the
+ * next read returns; if there is nothing to read, that read fails. So every write must be followed
+ * by a read.
  */
 public final class OpeningSocket extends Socket {
     private volatile boolean opened;
 
-    /** From here on a write that fails is an error. */
+    /** Makes failed writes throw from now on. */
     public void opened() {
         opened = true;
     }

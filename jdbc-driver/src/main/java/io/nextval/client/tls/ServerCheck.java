@@ -16,8 +16,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Checks a server's certificate as another does, and says what is wrong so that it can be put
- * right.
+ * Delegates the check of a server's certificate to another trust manager, and explains a failure so
+ * that the user can fix it.
  */
 final class ServerCheck extends X509ExtendedTrustManager {
     private static final int DNS_NAME = 2;
@@ -27,7 +27,7 @@ final class ServerCheck extends X509ExtendedTrustManager {
     private final String host;
     private final String authorities;
 
-    /** The certificate was not believed; the message follows the server's name in a sentence. */
+    /** The certificate was rejected. The message can follow the server's name in a sentence. */
     static final class Refused extends CertificateException {
         private static final long serialVersionUID = 1L;
 
@@ -37,8 +37,8 @@ final class ServerCheck extends X509ExtendedTrustManager {
     }
 
     /**
-     * @param host what the user called the server
-     * @param authorities who had to sign, in words
+     * @param host the server's host name as the user specified it
+     * @param authorities describes the trusted CAs, for error messages
      */
     ServerCheck(X509ExtendedTrustManager delegate, String host, String authorities) {
         this.delegate = delegate;

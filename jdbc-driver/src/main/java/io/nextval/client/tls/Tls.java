@@ -24,8 +24,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Puts TLS 1.3 or 1.2 on a socket, for a connection that is just being opened. The files are read
- * anew each time, so that a renewed certificate is used by the next connection.
+ * Starts TLS 1.3 or 1.2 on the socket of a new connection. The PEM files are read each time, so
+ * that the next connection uses a renewed certificate.
  */
 public final class Tls {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -35,19 +35,21 @@ public final class Tls {
     private Tls() {}
 
     /**
-     * The socket to talk to the server with: the same one if there is to be no TLS, else one that
-     * encrypts, after the handshake. The timeout of reads is changed.
+     * Performs the TLS handshake and returns the encrypted socket, or returns {@code connected} if
+     * the TLS mode disables TLS. The handshake changes the read timeout.
      *
-     * <p>The caller ends the connection by closing {@code connected}, whether this succeeds or not:
-     * closing the returned socket waits for a thread that is stuck in a write to a server that does
-     * not read.
+     * <p>The caller must end the connection by closing {@code connected}, whether or not this
+     * method succeeds. Closing the returned socket would wait for any thread that is blocked in a
+     * write to a server that does not read.
      *
-     * @param connected to the server, nothing sent yet; an {@link OpeningSocket} if the server's
-     *     reason for refusing a certificate is to be known for sure
-     * @param endpoint what the user called the server; its certificate must be for that host
-     * @param deadlineNanos when the handshake must be done, as {@link System#nanoTime()}
-     * @throws TlsException if the server or this side is not set up for TLS as asked for
-     * @throws IOException if the connection broke or time is up
+     * @param connected a connected socket on which nothing was sent yet; only an {@link
+     *     OpeningSocket} reliably reports why the server rejected a client certificate
+     * @param endpoint the server as the user specified it; its certificate must be valid for that
+     *     host
+     * @param deadlineNanos when the handshake must be complete, as {@link System#nanoTime()}
+     * @throws TlsException if the server's or the client's TLS configuration does not meet the
+     *     settings
+     * @throws IOException if the connection is lost or the handshake times out
      */
     public static Socket secure(
             Socket connected, Endpoint endpoint, TlsSettings settings, long deadlineNanos)
@@ -80,8 +82,8 @@ public final class Tls {
     }
 
     /**
-     * Fingerprint of the public key of the server at the other end, which has proven in the
-     * handshake that it holds the private one; null without TLS.
+     * Returns the fingerprint of the server's public key, or null without TLS. The handshake has
+     * proven that the server holds the private key.
      */
     public static @Nullable String serverKey(Socket socket) {
         X509Certificate server = certificate(socket);
@@ -96,7 +98,7 @@ public final class Tls {
         }
     }
 
-    /** The certificate that the server has shown. */
+    /** Returns the certificate that the server presented, or null. */
     private static @Nullable X509Certificate certificate(Socket socket) {
         try {
             return socket instanceof SSLSocket tls
@@ -213,8 +215,9 @@ public final class Tls {
     }
 
     /**
-     * What failed, in words that follow the server's name. With TLS 1.3 a server refuses a client's
-     * certificate after the handshake, so this is also for the first reads after it.
+     * Converts a failure to one whose message can follow the server's name in a sentence. With TLS
+     * 1.3, a server rejects a client certificate after the handshake, so use this for the first
+     * reads too.
      */
     public static IOException explained(IOException failure, TlsSettings settings) {
         boolean ended = false;

@@ -5,15 +5,15 @@ import org.jspecify.annotations.Nullable;
 import javax.net.ssl.SSLContext;
 
 /**
- * What the user said about TLS.
+ * The user's TLS settings.
  *
- * @param mode whether to use it, and what to check
- * @param rootCert PEM file with the certificates that may sign a server's; null for those of the
- *     JVM
- * @param cert PEM file with the client's own certificate and those between it and the root; null
- *     for none
+ * @param mode whether to use TLS, and what to verify
+ * @param rootCert PEM file with the CA certificates that may sign a server's certificate; null for
+ *     the JVM's trust store
+ * @param cert PEM file with the client certificate and its intermediate certificates; null for none
  * @param key PEM file with the private key of {@code cert}; null for none
- * @param contexts in place of the files, for a program that has its own; null for none
+ * @param contexts replaces the files, for a program that has its own {@link SSLContext}; null for
+ *     none
  */
 public record TlsSettings(
         Mode mode,
@@ -21,19 +21,22 @@ public record TlsSettings(
         @Nullable String cert,
         @Nullable String key,
         @Nullable Contexts contexts) {
-    /** Says by what a server is checked, its host included, and what it is shown. Any thread. */
+    /**
+     * Supplies an {@link SSLContext}, which must verify the server, including its host name, and
+     * provide any client certificate. Thread-safe.
+     */
     public interface Contexts {
-        /** What the next connection uses. */
+        /** Returns the context for the next connection. */
         SSLContext current();
     }
 
-    /** With files, or without any. */
+    /** Creates settings without {@link Contexts}. */
     public TlsSettings(
             Mode mode, @Nullable String rootCert, @Nullable String cert, @Nullable String key) {
         this(mode, rootCert, cert, key, null);
     }
 
-    /** Nothing was said. */
+    /** The default, when no TLS property is set. */
     public static final TlsSettings UNSET = new TlsSettings(Mode.UNSET, null, null, null);
 
     /** Whether to use TLS, and what to check. */
@@ -41,8 +44,8 @@ public record TlsSettings(
         /** Encrypts, and checks the certificate and that it is for the host of the URL. */
         VERIFY_FULL,
         /**
-         * Encrypts, but does not check who answers; with a {@code rootCert} at least that it has a
-         * certificate signed by that.
+         * Encrypts, but does not authenticate the server. With a {@code rootCert}, it checks that
+         * one of those CAs signed the certificate, but not the host name.
          */
         REQUIRE,
         /** No TLS. */
@@ -53,7 +56,7 @@ public record TlsSettings(
         UNSET
     }
 
-    /** What is to be done for a server at such an address. */
+    /** Returns the mode to use for a server at a loopback address or another address. */
     public Mode effective(boolean loopback) {
         if (mode != Mode.UNSET) {
             return mode;

@@ -14,11 +14,11 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Whose certificates are believed. */
+/** Creates the trust managers that decide which certificates are accepted. */
 public final class Trust {
     private Trust() {}
 
-    /** Those signed by one of these, or one of these itself. */
+    /** Accepts these certificates and any that one of them has signed. */
     public static X509ExtendedTrustManager in(List<X509Certificate> authorities)
             throws TlsException {
         try {
@@ -33,7 +33,7 @@ public final class Trust {
         }
     }
 
-    /** Those signed by an authority that the JVM knows. */
+    /** Accepts certificates that are signed by a CA in the JVM's trust store. */
     public static X509ExtendedTrustManager inJvm() throws TlsException {
         try {
             return of(null);
@@ -44,7 +44,7 @@ public final class Trust {
         }
     }
 
-    /** All. */
+    /** Accepts every certificate. */
     static X509ExtendedTrustManager inAnybody() {
         return new Anybody();
     }
