@@ -28,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Nodes come, go, fall silent and change addresses while a client is connected. Single attempts
- * have more time than the tests have, so whoever waited for a bad node to run into its timeout
- * would fail.
+ * Nodes join, leave, stop responding and change addresses while a client is connected. The timeout
+ * of a connection attempt is longer than the test's, so a test fails if the client waits for a bad
+ * node to time out.
  */
 @Timeout(120)
 class ChangingClusterTest {
@@ -109,7 +109,7 @@ class ChangingClusterTest {
     }
 
     @Test
-    void worksAgainWhenAllNodesHaveMovedBehindTheirNames() throws Exception {
+    void reconnectsWhenAllHostNamesResolveToNewAddresses() throws Exception {
         names.set("a.test", "127.0.0.1");
         names.set("b.test", "127.0.0.1");
         cluster.advertise(null);
@@ -123,7 +123,7 @@ class ChangingClusterTest {
     }
 
     @Test
-    void asksAnyNodeAgainWhenAllHaveMovedBehindOneName() throws Exception {
+    void reconnectsWhenTheSharedHostNameResolvesToNewAddresses() throws Exception {
         names.set("db.test", "127.0.0.1");
         cluster.advertise("db.test");
         connect(at("db.test", 0));
@@ -134,7 +134,7 @@ class ChangingClusterTest {
         assertThat(next()).isEqualTo(2);
     }
 
-    /** The nodes' own name leads to where nobody listens, or to no answer at all. */
+    /** The advertised name resolves to an address that refuses connections, or its lookup hangs. */
     @ParameterizedTest
     @ValueSource(strings = {"refusing.test", "silent.test"})
     void findsEachLeaderBehindALoadBalancer(String advertised) throws Exception {
@@ -284,7 +284,7 @@ class ChangingClusterTest {
     }
 
     @Test
-    void goesOnSoonWhenTheLeaderAcceptsConnectionsAndNeverAnswers() throws Exception {
+    void failsOverWhenTheLeaderAcceptsConnectionsButNeverAnswers() throws Exception {
         connectToAll();
         cluster.node(2).pause();
         cluster.node(2).dropConnections();
@@ -299,7 +299,7 @@ class ChangingClusterTest {
     }
 
     @Test
-    void waitsForANodeThatTakesItsTimeToConnect() throws Exception {
+    void waitsForANodeThatIsSlowToConnect() throws Exception {
         connectToAll();
         for (int i = 0; i < 3; i++) {
             cluster.node(i).pause();

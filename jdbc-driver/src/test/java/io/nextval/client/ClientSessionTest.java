@@ -41,7 +41,7 @@ class ClientSessionTest {
     }
 
     @Test
-    void holdsCallsBackWhileThereIsNoRoom() {
+    void issuesNoRequestIdWhileTooManyAreOutstanding() {
         for (int i = 0; i < ClientLimits.OUTSTANDING_CALLS_MAX; i++) {
             take();
         }

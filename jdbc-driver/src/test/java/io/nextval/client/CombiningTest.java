@@ -112,7 +112,7 @@ class CombiningTest {
     }
 
     @Test
-    void givesTheRestOfASequenceToTheFirstAndRefusesTheOthers() throws Exception {
+    void givesTheLastValuesToTheEarliestCallersAndFailsTheOthers() throws Exception {
         cluster.create("short", 6);
         SequenceHandle sequence = sequence("short");
         sequence.next(SECONDS_20);
@@ -150,7 +150,7 @@ class CombiningTest {
     }
 
     @Test
-    void losesAndDoublesNothingUnderManyThreads() throws Exception {
+    void losesAndDuplicatesNoValueWithManyThreads() throws Exception {
         int count = 64;
         int calls = 500;
         String[] names = {"a", "b", "c"};
@@ -242,9 +242,9 @@ class CombiningTest {
                         NextByName.class);
     }
 
-    /** As when its time is up just while another caller's thread makes the round. */
+    /** This happens if a caller times out while another caller's thread forms the batch. */
     @Test
-    void goesOnWhenTheFirstOfARoundHasLeftBeforeItGotTheLead() throws Exception {
+    void continuesWhenTheFirstCallerTimesOutBeforeItLeadsTheBatch() throws Exception {
         cluster.create("orders", Long.MAX_VALUE);
         SequenceHandle orders = sequence("orders");
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
@@ -263,7 +263,7 @@ class CombiningTest {
     }
 
     @Test
-    void goesOnWhenAllOfARoundHaveLeftBeforeItWasSent() throws Exception {
+    void continuesWhenAllCallersTimeOutBeforeTheBatchIsSent() throws Exception {
         cluster.create("orders", Long.MAX_VALUE);
         SequenceHandle orders = sequence("orders");
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
@@ -278,16 +278,16 @@ class CombiningTest {
     }
 
     /**
-     * Else nobody would lead it, and all in it would wait until their time is up. That takes an
-     * unlucky moment, so there are many: as many as fit into 20 seconds on a busy machine.
+     * Otherwise the batch would have no leader, and all its callers would time out. The race is
+     * rare, so the test repeats it as often as a busy machine can in 20 seconds.
      */
     @Test
     @SuppressWarnings("ThreadPriorityCheck")
-    void leadsTheRoundThatItJoinsJustWhenItLooksForTheLead() throws Exception {
+    void aCallerLeadsTheBatchThatItJoinsWhileCheckingForTheLead() throws Exception {
         cluster.create("orders", Long.MAX_VALUE);
         SequenceHandle orders = sequence("orders");
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
-        client.close(); // so that a round ends as soon as somebody leads it
+        client.close(); // so that a batch ends as soon as a caller leads it
         AtomicReference<WaitingCaller> arriving = new AtomicReference<>();
         AtomicInteger failed = new AtomicInteger();
         AtomicInteger moments = new AtomicInteger(MOMENTS);
@@ -314,7 +314,7 @@ class CombiningTest {
         assertThat(failed).hasValue(moments.get());
     }
 
-    /** Ends early if one of them fails for another reason than that the client is closed. */
+    /** Ends early if a caller fails for any reason other than the closed client. */
     @SuppressWarnings("ThreadPriorityCheck")
     private static void awaitEach(
             AtomicReference<WaitingCaller> arriving,

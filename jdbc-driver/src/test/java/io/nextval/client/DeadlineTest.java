@@ -15,7 +15,7 @@ class DeadlineTest {
     private final Deadline deadline = new Deadline();
 
     @Test
-    void keepsTheTimeOfTheWholeCallInEachStep() {
+    void keepsTheOuterTimeoutInNestedSteps() {
         deadline.start(HOUR);
         deadline.start(2 * HOUR);
         assertThat(deadline.leftNanos()).isLessThanOrEqualTo(HOUR);
@@ -26,7 +26,7 @@ class DeadlineTest {
     }
 
     @Test
-    void countsFromWhenItIsAskedFirst() {
+    void startsTheTimeoutAtTheFirstRead() {
         deadline.start(HOUR);
         long asked = System.nanoTime();
         assertThat(deadline.nanos() - asked).isGreaterThanOrEqualTo(HOUR);
@@ -49,7 +49,7 @@ class DeadlineTest {
     }
 
     @Test
-    void takesNoCancellationWhenNothingRuns() {
+    void ignoresACancellationWhenNoCallIsRunning() {
         deadline.start(HOUR);
         deadline.end();
         deadline.cancel();
@@ -57,7 +57,7 @@ class DeadlineTest {
     }
 
     @Test
-    void startsAnewForAnotherThread() throws InterruptedException {
+    void restartsForAnotherThread() throws InterruptedException {
         Thread left = new Thread(() -> deadline.start(HOUR));
         left.start();
         left.join();

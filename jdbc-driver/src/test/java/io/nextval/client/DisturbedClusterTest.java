@@ -21,9 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Many callers while connections are dropped before and after execution, leaders change, nodes fall
- * silent and registrations are forgotten: nobody sees an error, and every number is handed out
- * once.
+ * Many callers draw while connections are dropped before and after execution, leaders change, and
+ * nodes pause and restart. No caller sees an error, and every number is issued once.
  */
 @Timeout(120)
 class DisturbedClusterTest {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What a client says about a peer that is not the server it looks for. */
+/** The errors that a client reports for a peer that is not the expected server. */
 @Timeout(60)
 class HandshakeTest {
     private final ScriptedCluster cluster = new ScriptedCluster(1);
@@ -62,7 +62,7 @@ class HandshakeTest {
     }
 
     @Test
-    void tellsWhyTheServerSaidGoodbye() {
+    void reportsTheReasonOfAGoodbye() {
         cluster.node(0).script(hello -> new Say(new Goodbye("08P01", "unknown version 1")));
         assertRefused("08P01", "refused the connection: unknown version 1");
         cluster.node(0).script(hello -> new Say(new Goodbye("53300", "too many connections")));
@@ -81,7 +81,7 @@ class HandshakeTest {
     }
 
     @Test
-    void givesUpOnAServerThatAcceptsAndSaysNothing() {
+    void timesOutOnAServerThatAcceptsButNeverAnswers() {
         cluster.node(0).pause();
         assertRefused("08001", "did not answer in time");
     }

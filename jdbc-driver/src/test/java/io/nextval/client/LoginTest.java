@@ -30,7 +30,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Logging in, at servers that know the user and at those that only say so. */
+/** Logins to servers that have the user's verifier, and to impostors. */
 @Timeout(60)
 class LoginTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -101,7 +101,7 @@ class LoginTest {
     }
 
     @Test
-    void logsInAnewWhenAConnectionWasLost() throws Exception {
+    void logsInAgainAfterALostConnection() throws Exception {
         ask(login);
         Client client = new Client(settings("anna", PASSWORD));
         connect(client);
@@ -112,7 +112,7 @@ class LoginTest {
     }
 
     @Test
-    void logsInAnewWhenTheUserWasDroppedAndCreatedAgain() throws Exception {
+    void logsInAgainWhenTheUserWasDroppedAndRecreated() throws Exception {
         ask(login);
         Client client = new Client(settings("anna", PASSWORD));
         connect(client);
@@ -159,7 +159,7 @@ class LoginTest {
     }
 
     @Test
-    void saysUnknownWhenThePasswordWasChangedWhileAReplyWasLost() throws Exception {
+    void reportsAnUnknownOutcomeWhenADrawCannotLogInToRetry() throws Exception {
         cluster.create("orders", Long.MAX_VALUE);
         ask(login);
         Client client = new Client(settings("anna", PASSWORD));
@@ -178,7 +178,7 @@ class LoginTest {
     }
 
     @Test
-    void saysUnknownOfACommandWhenThePasswordWasChangedWhileItsReplyWasLost() throws Exception {
+    void reportsAnUnknownOutcomeWhenACommandCannotLogInToRetry() throws Exception {
         ask(login);
         Client client = new Client(settings("anna", PASSWORD));
         connect(client);
@@ -204,7 +204,7 @@ class LoginTest {
     }
 
     @Test
-    void refusesAServerThatCanNotProveThatItKnowsTheUser() {
+    void refusesAServerWithAnInvalidScramSignature() {
         login.impostor();
         ask(login);
         ClientException e = refusal(settings("anna", PASSWORD));
@@ -216,7 +216,7 @@ class LoginTest {
     }
 
     @Test
-    void goesOnToAServerThatDoesProveIt() throws Exception {
+    void triesTheNextHostAfterAnImpostor() throws Exception {
         ScriptedLogin impostor = new ScriptedLogin(PASSWORD);
         impostor.impostor();
         cluster.node(0).login(impostor);
@@ -236,7 +236,7 @@ class LoginTest {
         "-1, sent a malformed SCRAM message",
         "many, sent a malformed SCRAM message",
     })
-    void refusesAServerThatAsksForTooMuchOrTooLittleHashing(String iterations, String message) {
+    void refusesAnInvalidScramIterationCount(String iterations, String message) {
         login.iterations(iterations);
         ask(login);
         long start = System.nanoTime();
@@ -260,7 +260,7 @@ class LoginTest {
     }
 
     @Test
-    void neverUsesAnotherWayThanScram() {
+    void usesNoMechanismOtherThanScramSha256() {
         ask(new ScriptedLogin(PASSWORD, "PLAIN", "SCRAM-SHA-1"));
         ClientException e = refusal(settings("anna", PASSWORD));
         assertThat(e.sqlState()).isEqualTo("08P01");
@@ -270,7 +270,7 @@ class LoginTest {
     }
 
     @Test
-    void refusesAnUnboundLoginWhereABoundOneIsRequired() {
+    void refusesALoginWithoutTlsIfChannelBindingIsRequired() {
         ask(
                 new ScriptedLogin(
                         PASSWORD, Authenticate.SCRAM_SHA_256, Authenticate.SCRAM_SHA_256_PLUS));
@@ -281,21 +281,21 @@ class LoginTest {
     }
 
     @Test
-    void refusesAServerThatAsksForNoLoginWhereABoundOneIsRequired() {
+    void refusesAServerWithoutAuthenticationIfChannelBindingIsRequired() {
         ClientException e = refusal(settings("anna", PASSWORD, ChannelBindingMode.REQUIRE));
         assertThat(e.sqlState()).isEqualTo("08P01");
         assertThat(e).hasMessageContaining("does not request authentication");
     }
 
     @Test
-    void refusesAServerThatOnlyOffersWhatNeedsTls() {
+    void refusesAServerThatOffersOnlyChannelBindingWithoutTls() {
         ask(new ScriptedLogin(PASSWORD, Authenticate.SCRAM_SHA_256_PLUS));
         ClientException e = refusal(settings("anna", PASSWORD));
         assertThat(e).hasMessageContaining("[SCRAM-SHA-256-PLUS]");
     }
 
     @Test
-    void showsThePasswordNowhere() {
+    void neverPrintsThePassword() {
         ask(login);
         ClientSettings settings = settings("anna", "Geheimwort");
         assertThat(settings.toString()).contains("anna").doesNotContain("Geheimwort");
@@ -307,7 +307,7 @@ class LoginTest {
     }
 
     @Test
-    void sharesAClientOnlyAmongThoseOfTheSameUserAndPassword() throws Exception {
+    void sharesAClientOnlyForTheSameUserAndPassword() throws Exception {
         ask(login);
         try (Clients.Lease one = Clients.lease(settings("anna", PASSWORD), SECONDS_20);
                 Clients.Lease two = Clients.lease(settings("anna", PASSWORD), SECONDS_20);

@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Connecting where some of the hosts are dead, slow or say nothing: the good ones are found. Single
- * attempts and callers have more time than the tests have, so whoever waited for a bad host to run
- * into its timeout would fail.
+ * The client finds a healthy host although others are down, slow or unresponsive. The timeouts of
+ * attempts and callers are longer than the test's, so a test fails if the client waits for a bad
+ * host to time out.
  */
 @Timeout(120)
 class ManyHostsTest {
@@ -110,9 +110,9 @@ class ManyHostsTest {
                 .hasMessageContaining("did not accept a connection within 300 ms");
     }
 
-    /** Not one for the connection, one for the handshake and one for the topology. */
+    /** The connection, the handshake and the topology request share one timeout. */
     @Test
-    void givesAHostOneTimeoutForAllThatItTakes() throws Exception {
+    void appliesOneTimeoutToTheWholeConnectionAttempt() throws Exception {
         cluster.node(0)
                 .script(
                         request -> {
@@ -147,7 +147,7 @@ class ManyHostsTest {
     }
 
     @Test
-    void connectsThoughANodeWelcomesAndThenSaysNothing() throws Exception {
+    void connectsThoughANodeStopsAnsweringAfterWelcome() throws Exception {
         cluster.node(1)
                 .script(
                         request ->
@@ -158,7 +158,7 @@ class ManyHostsTest {
     }
 
     @Test
-    void triesTheNextHostWhileTheFirstIsStillWaitedFor() throws Exception {
+    void triesTheNextHostWhileTheFirstAttemptIsPending() throws Exception {
         OddHost first = OddHost.blackHole();
         OddHost second = OddHost.blackHole();
         OddHost third = OddHost.blackHole();
@@ -218,7 +218,7 @@ class ManyHostsTest {
     }
 
     @Test
-    void givesUpOnAHostThatAnswersByteByByteWhenItsTimeIsUp() throws Exception {
+    void timesOutOnAHostThatAnswersByteByByte() throws Exception {
         Client client = client(300, odd(OddHost.dripping()));
         assertThatThrownBy(() -> client.connect(System.nanoTime() + MINUTES_10))
                 .hasMessageContaining("accepted the connection, but did not answer in time");

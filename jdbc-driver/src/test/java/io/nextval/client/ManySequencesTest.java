@@ -25,7 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Requests for many sequences leave together, and have nothing else in common. */
+/** Requests for different sequences are written together, but are otherwise independent. */
 @Timeout(60)
 class ManySequencesTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -56,7 +56,9 @@ class ManySequencesTest {
                 .get(0);
     }
 
-    /** Each draws from a sequence of its own; the future has all its values. */
+    /**
+     * Starts callers that each draw from their own sequence. A future has all values of one caller.
+     */
     private List<Future<List<Long>>> callers() throws ClientException {
         List<Future<List<Long>>> callers = new ArrayList<>();
         for (int i = 0; i < CALLERS; i++) {
@@ -83,7 +85,7 @@ class ManySequencesTest {
     }
 
     @Test
-    void aSequenceWithoutAnswersHoldsUpNoOther() throws Exception {
+    void anUnansweredRequestDelaysNoOtherSequence() throws Exception {
         SequenceHandle silent = create("silent");
         cluster.node(0)
                 .script(
@@ -120,7 +122,7 @@ class ManySequencesTest {
     }
 
     @Test
-    void aSequenceThatIsGoneFailsItsOwnCallersAlone() throws Exception {
+    void aDroppedSequenceFailsOnlyItsOwnCallers() throws Exception {
         SequenceHandle gone = create("gone");
         cluster.drop("gone");
         List<Future<List<Long>>> callers = callers();
@@ -131,7 +133,7 @@ class ManySequencesTest {
     }
 
     @Test
-    void callersWhoseTimeIsUpTakeNothingFromOthers() throws Exception {
+    void callersThatTimeOutDoNotAffectOtherSequences() throws Exception {
         SequenceHandle hurried = create("hurried");
         List<Future<List<Long>>> callers = callers();
         long last = 0;

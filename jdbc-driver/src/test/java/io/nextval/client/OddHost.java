@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 
-/** A host that accepts connections and then does something else than a server would. */
+/** A host that accepts connections and then misbehaves. */
 final class OddHost implements Closeable {
-    /** What is done with a connection; it is closed at the end of the test. */
+    /** Handles one connection, which is closed at the end of the test. */
     interface Behaviour {
         void serve(Socket connection) throws IOException;
     }
@@ -37,8 +37,8 @@ final class OddHost implements Closeable {
     }
 
     /**
-     * As if it were switched off: nothing comes back, not even a refusal. The system has as many
-     * connections waiting to be accepted as it takes, and is silent to all others.
+     * Simulates a host that is switched off and does not even refuse connections. The listen
+     * backlog is full, so the kernel ignores further attempts.
      */
     static OddHost dead() throws IOException {
         OddHost host = new OddHost(1);
@@ -81,7 +81,7 @@ final class OddHost implements Closeable {
                 });
     }
 
-    /** Passes each connection on to a port of this machine, as a load balancer does. */
+    /** Forwards each connection to a local port, as a load balancer does. */
     static OddHost passingOn(IntSupplier port) throws IOException {
         return new OddHost(
                 client -> {
@@ -109,12 +109,12 @@ final class OddHost implements Closeable {
             try {
                 connection.setSoTimeout(20);
                 while (connection.getInputStream().read() >= 0) {
-                    // what it sent before it left
+                    // Discard what the client sent before it closed the connection.
                 }
             } catch (SocketTimeoutException e) {
                 return false;
             } catch (IOException e) {
-                // left with a reset
+                // The client reset the connection.
             }
         }
         return true;
@@ -128,7 +128,7 @@ final class OddHost implements Closeable {
                 connection.close();
             }
         } catch (IOException e) {
-            // closed is closed
+            // The socket is being discarded, so the error does not matter.
         }
     }
 

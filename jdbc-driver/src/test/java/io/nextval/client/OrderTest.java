@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What must not be done twice is not, even if the client's machine was suspended meanwhile. */
+/** A command is not executed twice, even if the client's machine was suspended during the call. */
 @Timeout(60)
 class OrderTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -43,14 +43,18 @@ class OrderTest {
         cluster.close();
     }
 
-    /** An order that was given so long ago by the wall clock, and only now by the other one. */
-    private ExactlyOnceCall order(int minutesAgo) {
+    /**
+     * Returns a command that began this long ago by the wall clock, but now by the monotonic clock.
+     */
+    private ExactlyOnceCall command(int minutesAgo) {
         long begunMillis = System.currentTimeMillis() - TimeUnit.MINUTES.toMillis(minutesAgo);
         return new ExactlyOnceCall(
                 orders.cluster(), new SetValueRequest(orders, 7, true), begunMillis);
     }
 
-    /** The order's reply is lost with the connection, and when it is sent again it is forgotten. */
+    /**
+     * Drops the connection instead of replying, and expires the client session before the retry.
+     */
     private void forgetAfter(boolean executed) {
         cluster.node(0)
                 .script(
@@ -68,10 +72,10 @@ class OrderTest {
     }
 
     @Test
-    void isNotRepeatedWhenTheGroupMayHaveForgottenThatItWasDone() {
+    void doesNotRetryAnOldCommandAfterItsSessionExpired() {
         forgetAfter(true);
         long before = cluster.executions();
-        assertThatThrownBy(() -> order(11).run(Deadline.after(SECONDS_20)))
+        assertThatThrownBy(() -> command(11).run(Deadline.after(SECONDS_20)))
                 .isInstanceOfSatisfying(
                         ClientException.class,
                         e -> {
@@ -83,16 +87,16 @@ class OrderTest {
     }
 
     @Test
-    void isRepeatedWhenTheGroupCanNotHaveForgottenItSoSoon() throws Exception {
+    void retriesARecentCommandAfterItsSessionExpired() throws Exception {
         forgetAfter(false);
-        assertThat(order(0).run(Deadline.after(SECONDS_20))).isNotNull();
+        assertThat(command(0).run(Deadline.after(SECONDS_20))).isNotNull();
         assertThat(orders.next(SECONDS_20)).isEqualTo(8);
     }
 
     @Test
-    void isSentAnewHoweverLateWhenNoAttemptCanHaveBeenExecuted() throws Exception {
+    void retriesAnOldCommandIfNoAttemptCanHaveBeenExecuted() throws Exception {
         cluster.forgetRegistrations();
-        assertThat(order(11).run(Deadline.after(SECONDS_20))).isNotNull();
+        assertThat(command(11).run(Deadline.after(SECONDS_20))).isNotNull();
         assertThat(orders.next(SECONDS_20)).isEqualTo(8);
     }
 }

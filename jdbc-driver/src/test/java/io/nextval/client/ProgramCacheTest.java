@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
-/** Programs are kept by schema, text and names, as long as they are used and not too long. */
+/** Plans are cached by schema, text and names, unless they are unused or their text is too long. */
 @Timeout(30)
 class ProgramCacheTest {
     private final ProgramCache cache = new ProgramCache();
@@ -53,7 +53,7 @@ class ProgramCacheTest {
     }
 
     @Test
-    void tellsTheNamesOfParametersApart() {
+    void distinguishesBoundSequenceNames() {
         List<NameArgument> orders = List.of(new NameArgument(1, "orders"));
         PreparedProgram ofOrders = program("s", "select nextval(?)", orders);
         cache.put(ofOrders);

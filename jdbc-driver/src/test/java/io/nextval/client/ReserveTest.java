@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A block is reserved once, and its time runs from before the first request for it. */
+/** A block is reserved exactly once, and its lease starts before the first attempt. */
 @Timeout(60)
 class ReserveTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -84,7 +84,7 @@ class ReserveTest {
     }
 
     @Test
-    void countsTheTimeFromBeforeTheFirstTryWhicheverSucceeds() throws Exception {
+    void startsTheLeaseBeforeTheFirstAttemptEvenAfterARetry() throws Exception {
         long[] sentNanos = {0};
         Say later = new Say(new Redirect(RedirectReason.NOT_READY, 1, ""));
         cluster.node(0)
@@ -102,7 +102,7 @@ class ReserveTest {
     }
 
     @Test
-    void reservesUnderANewTicketWhenTheRegistrationHasExpired() throws Exception {
+    void reservesWithANewRequestIdWhenTheSessionHasExpired() throws Exception {
         reserve(1);
         cluster.forgetRegistrations();
         assertThat(reserve(1).values().first()).isEqualTo(2);

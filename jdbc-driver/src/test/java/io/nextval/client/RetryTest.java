@@ -34,7 +34,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** A call is sent again, under the same ticket, until it has its one answer or its time is up. */
+/** A call is retried with the same request id until it has a definite response or times out. */
 @Timeout(60)
 class RetryTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -67,7 +67,7 @@ class RetryTest {
         assertThat(orders.next(SECONDS_20)).isEqualTo(1);
     }
 
-    /** Begins anew with a client that is not so soon tired of a node which says nothing. */
+    /** Starts again with a client that waits longer for an unresponsive node. */
     private void connectPatiently(int answerMillis) throws ClientException {
         client.close();
         cluster.drop("orders");
@@ -92,7 +92,7 @@ class RetryTest {
     }
 
     @Test
-    void triesTheMembersInTurnWhenNobodyKnowsTheLeader() throws Exception {
+    void triesTheVotersInTurnWhenRedirectsNameNoLeader() throws Exception {
         Say unknown = new Say(new Redirect(RedirectReason.NOT_LEADER, 1, ""));
         cluster.node(0).script(request -> request instanceof Next ? unknown : new Obey());
         cluster.node(1).script(request -> request instanceof Next ? unknown : new Obey());
@@ -154,7 +154,7 @@ class RetryTest {
     }
 
     @Test
-    void leavesASilentNodeEvenIfNobodyKnowsABetterOneYet() throws Exception {
+    void leavesASilentNodeEvenBeforeANewLeaderIsKnown() throws Exception {
         cluster.node(0).pause();
         Future<Long> value = threads.submit(() -> orders.next(SECONDS_20));
         await().until(() -> !cluster.node(1).requests(Next.class).isEmpty());
@@ -216,7 +216,7 @@ class RetryTest {
     }
 
     @Test
-    void registersAnewWhenItsRegistrationHasExpired() throws Exception {
+    void registersANewSessionWhenItsSessionHasExpired() throws Exception {
         cluster.forgetRegistrations();
         assertThat(orders.next(SECONDS_20)).isEqualTo(2);
         List<Register> registers = cluster.node(0).requests(Register.class);
@@ -226,9 +226,9 @@ class RetryTest {
         assertThat(lastNext(0).ticket().registration()).isEqualTo(2);
     }
 
-    /** As a command does that is held until no block of a sequence is valid any more. */
+    /** For example, a command whose response is delayed until a sequence's leases have expired. */
     @Test
-    void aCallThatWaitsLongForItsAnswerStopsNoOthers() throws Exception {
+    void aLongRunningCallBlocksNoOtherCalls() throws Exception {
         cluster.node(0).script(request -> request instanceof SetValue ? new Ignore() : new Obey());
         Future<?> held =
                 threads.submit(
@@ -283,7 +283,7 @@ class RetryTest {
     }
 
     @Test
-    void asksALeaderThatSteppedDownWhoLeadsNow() throws Exception {
+    void asksALeaderThatSteppedDownForItsSuccessor() throws Exception {
         cluster.node(0)
                 .script(
                         request -> {
@@ -302,7 +302,7 @@ class RetryTest {
     }
 
     @Test
-    void saysThatTheOutcomeIsUnknownWhenTheLeaderSteppedDownAndNobodyElseLeads() {
+    void reportsAnUnknownOutcomeWhenTheLeaderStepsDownWithoutASuccessor() {
         Say unknown = new Say(new Redirect(RedirectReason.NOT_LEADER, 1, ""));
         for (int i = 0; i < 3; i++) {
             cluster.node(i).script(request -> request instanceof Next ? unknown : new Obey());
@@ -380,7 +380,7 @@ class RetryTest {
     }
 
     @Test
-    void givesEachGatheredCallerItsOwnDeadline() throws Exception {
+    void givesEachQueuedCallerItsOwnDeadline() throws Exception {
         cluster.node(0).script(request -> request instanceof Next ? new Ignore() : new Obey());
         Future<Long> first = threads.submit(() -> orders.next(SECONDS_20));
         await().until(() -> cluster.node(0).requests(Next.class).size() == 1);
@@ -393,7 +393,7 @@ class RetryTest {
     }
 
     @Test
-    void passesTheLeadOnWhenTheLeadingCallersTimeIsUp() throws Exception {
+    void passesTheLeadOnWhenTheLeadingCallerTimesOut() throws Exception {
         connectPatiently(10_000);
         cluster.node(0).pause();
         Future<Long> alone = threads.submit(() -> orders.next(SECONDS_20));
@@ -454,7 +454,7 @@ class RetryTest {
         assertThat(second.ticket().call()).isEqualTo(first.ticket().call());
     }
 
-    /** Whether so many threads of this class's pool wait inside the client. */
+    /** Returns whether exactly {@code count} threads are waiting for a value inside the client. */
     private static boolean reading(int count) {
         String waiter = WaitingCaller.class.getName();
         return Thread.getAllStackTraces().values().stream()

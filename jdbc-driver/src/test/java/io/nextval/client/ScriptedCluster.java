@@ -44,8 +44,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Nodes that share one state, as if every request were agreed on at once: sequences, tickets with
- * their answers, and who leads the one sequencer group.
+ * Nodes that share one state, as if every request were committed immediately: the sequences, the
+ * responses by request id, and the leader of the only sequencer group.
  */
 public final class ScriptedCluster implements Closeable {
     private static final Pattern CREATE =
@@ -90,7 +90,9 @@ public final class ScriptedCluster implements Closeable {
         }
     }
 
-    /** Another cluster that was started from copied directories, or so it seems. */
+    /**
+     * Returns another cluster with the same id, as if it were started from copied data directories.
+     */
     ScriptedCluster copy() {
         return new ScriptedCluster(nodes.size(), clusterId);
     }
@@ -99,13 +101,13 @@ public final class ScriptedCluster implements Closeable {
         return nodes.get(index);
     }
 
-    /** Says from now on that these are the nodes. */
+    /** Sets the nodes that the topology lists. */
     synchronized void members(Integer... indexes) {
         members = List.of(indexes);
         topologyVersion++;
     }
 
-    /** Says from now on that nodes are at this host; null for their addresses. */
+    /** Sets the host that the topology gives for all nodes; null for their addresses. */
     synchronized void advertise(@Nullable String name) {
         host = name == null ? "" : name;
         topologyVersion++;
@@ -143,7 +145,7 @@ public final class ScriptedCluster implements Closeable {
         return java.util.Objects.requireNonNull(counters.get(name)).next - 1;
     }
 
-    /** How many requests changed the state; a repeated ticket does not. */
+    /** How many requests changed the state; a retry with the same request id does not count. */
     public synchronized long executions() {
         return executions;
     }
@@ -310,7 +312,7 @@ public final class ScriptedCluster implements Closeable {
         return new Failure("42710", Retry.NEVER, "no such command", "a detail", "a hint", 3);
     }
 
-    /** What a server says of the sequences of a select: nothing is drawn. */
+    /** Checks the sequences of a SELECT as a server would, without drawing. */
     private Frame check(Execute query, Matcher call) {
         Frame otherwise = new Result(List.of(), List.of(), 0, List.of());
         do {

@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes the programs of just the statements of the tests; used for one text. */
+/** Compiles only the statements that the tests use. An instance compiles one text. */
 final class ScriptedCompiler {
     private static final Pattern SERIES =
             Pattern.compile(

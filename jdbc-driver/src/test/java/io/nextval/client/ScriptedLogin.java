@@ -20,7 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The server's side of a login, right or wrong as a test says. */
+/** The server's side of a login, correct or faulty as the test specifies. */
 final class ScriptedLogin {
     private static final ScramMechanism SHA_256 = ScramMechanism.SCRAM_SHA_256;
 
@@ -38,7 +38,7 @@ final class ScriptedLogin {
                 mechanisms.length == 0 ? List.of(Authenticate.SCRAM_SHA_256) : List.of(mechanisms);
     }
 
-    /** What it says; the true number is always 4,096. */
+    /** Sets the iteration count that the server announces; it always uses 4,096. */
     void iterations(String said) {
         iterations = said;
     }
@@ -47,12 +47,12 @@ final class ScriptedLogin {
         password = other;
     }
 
-    /** Lets everybody in, but cannot prove that it knows the user. */
+    /** Accepts any password, but cannot prove that it has the user's verifier. */
     void impostor() {
         impostor = true;
     }
 
-    /** What the server knows of the connection that a login is bound to. */
+    /** Sets the channel binding data that the server expects. */
     void certificateHash(byte[] hash) {
         certificateHash = hash;
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Names that a test points at addresses of this machine, and points elsewhere later. */
+/** A resolver in which a test maps names to local addresses, and can remap them later. */
 final class ScriptedNames implements Resolver {
     private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
     private volatile @Nullable String hanging;
@@ -28,7 +28,7 @@ final class ScriptedNames implements Resolver {
         names.put(name, Arrays.asList(all));
     }
 
-    /** Lookups of this name take until the test is over. */
+    /** Makes lookups of this name block until the test ends. */
     void hang(String name) {
         hanging = name;
     }

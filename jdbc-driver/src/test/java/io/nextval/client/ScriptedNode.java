@@ -95,7 +95,7 @@ public final class ScriptedNode implements Closeable {
         return incarnation;
     }
 
-    /** Claims to be another one. */
+    /** Reports the incarnation of another node as its own. */
     void pose(ScriptedNode other) {
         incarnation = other.incarnation;
     }
@@ -108,7 +108,7 @@ public final class ScriptedNode implements Closeable {
         script = next;
     }
 
-    /** Does {@code step} with the next request of this kind, then obeys again. */
+    /** Applies {@code step} to the next request of this kind, then behaves normally again. */
     public void once(Class<? extends Frame> kind, Step step) {
         script =
                 request -> {
@@ -125,14 +125,14 @@ public final class ScriptedNode implements Closeable {
         login = asked;
     }
 
-    /** Goes on at another address of this machine, under the same port. */
+    /** Restarts on another local address, with the same port. */
     void moveTo(InetAddress other) {
         close();
         address = other;
         start();
     }
 
-    /** Goes on with TLS. */
+    /** Restarts with TLS. */
     void secure(SSLContext context) {
         close();
         tls = context;
@@ -308,7 +308,7 @@ public final class ScriptedNode implements Closeable {
         }
     }
 
-    /** Until then the port may still accept. */
+    /** Waits for the acceptor to exit; until then the port may still accept connections. */
     private static void awaitEnd(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
@@ -334,7 +334,7 @@ public final class ScriptedNode implements Closeable {
         try {
             closeable.close();
         } catch (IOException e) {
-            // closed is closed
+            // The socket is being discarded, so the error does not matter.
         }
     }
 }

@@ -17,15 +17,15 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * A server's certificate for 127.0.0.1 that it has signed itself.
+ * A self-signed server certificate for 127.0.0.1.
  *
- * @param context to be the server with
- * @param pem what clients have to trust
+ * @param context the server's TLS context
+ * @param pem the certificate file that clients must trust
  */
 record SelfSigned(SSLContext context, Path pem, Certificate certificate) {
     private static final String STORE = "store-password";
 
-    /** Makes one, with files of this name in the directory. */
+    /** Creates a certificate, with files of this name in the directory. */
     static SelfSigned in(Path folder, String name) throws Exception {
         Path store = folder.resolve(name + ".p12");
         Path pem = folder.resolve(name + ".pem");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 
-/** All that use a sequence share one handle, and with it its blocks. */
+/** All callers of a sequence share one handle, and therefore its blocks. */
 @Timeout(60)
 class SequenceHandlesTest {
     private final ClientSettings settings =
@@ -25,7 +25,7 @@ class SequenceHandlesTest {
     }
 
     @Test
-    void givesTheSameHandleAsLongAsSomebodyHoldsItHoweverManyThereAre() {
+    void keepsAReferencedHandleWhenTheLimitIsExceeded() {
         SequenceHandle held = handle(0);
         for (int i = 1; i <= ClientLimits.SEQUENCES_MAX; i++) {
             assertThat(handle(i)).isNotSameAs(held);

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Which clients of a JVM share what is reserved: those of one cluster, and no others. */
+/** The clients of a JVM share blocks only if they use the same cluster. */
 @Timeout(60)
 class SharedBlocksTest {
     private static final UUID ID = UUID.randomUUID();
@@ -51,7 +51,7 @@ class SharedBlocksTest {
         return cluster;
     }
 
-    /** Of a client that knows only this node at first. */
+    /** Returns the blocks of a new client whose URL names only this node. */
     private SharedBlocks blocks(ScriptedNode node, String host, String user, int answerMillis)
             throws ClientException {
         return blocks(
@@ -97,20 +97,20 @@ class SharedBlocksTest {
     }
 
     @Test
-    void otherClustersHaveOthers() throws Exception {
+    void differentClustersDoNotShareBlocks() throws Exception {
         SharedBlocks first = blocks(cluster().settings(400));
         assertThat(blocks(cluster().settings(400))).isNotSameAs(first);
     }
 
     @Test
-    void theCopyOfAClusterIsAnother() throws Exception {
+    void aCopiedClusterDoesNotShareBlocksWithTheOriginal() throws Exception {
         ScriptedCluster cluster = cluster();
         SharedBlocks first = blocks(cluster.settings(400));
         assertThat(blocks(started(cluster.copy()).settings(400))).isNotSameAs(first);
     }
 
     @Test
-    void twoWhoKnowDifferentNodesOnlyMeetAtOne() throws Exception {
+    void clientsOfDifferentNodesConnectToACommonNodeToShareBlocks() throws Exception {
         ScriptedCluster cluster = cluster();
         cluster.node(2).close();
         SharedBlocks first = blocks(cluster.node(0), "127.0.0.1", "", 400);
@@ -119,7 +119,7 @@ class SharedBlocksTest {
     }
 
     @Test
-    void theyLastAsLongAsOneOfTheClients() throws Exception {
+    void blocksAreKeptUntilTheLastClientCloses() throws Exception {
         ScriptedCluster cluster = cluster();
         SharedBlocks first = blocks(cluster.node(0), "127.0.0.1", "ann", 400);
         assertThat(blocks(cluster.node(0), "127.0.0.1", "bob", 400)).isSameAs(first);
@@ -129,9 +129,10 @@ class SharedBlocksTest {
         assertThat(blocks(cluster.node(0), "127.0.0.1", "ann", 400)).isNotSameAs(first);
     }
 
-    /** Behind something that ends TLS, as a proxy does, the same servers show another key. */
+    /** Through a proxy that terminates TLS, the same servers appear with another key. */
     @Test
-    void whoChecksAProxySharesWithNobodyWhoChecksTheServers(@TempDir Path folder) throws Exception {
+    void aClientThatVerifiesAProxyDoesNotShareWithOneThatVerifiesTheServers(@TempDir Path folder)
+            throws Exception {
         SelfSigned own = SelfSigned.in(folder, "own");
         SelfSigned proxys = SelfSigned.in(folder, "proxy");
         ScriptedCluster cluster = cluster();
@@ -170,7 +171,7 @@ class SharedBlocksTest {
     }
 
     @Test
-    void theyAreOfOneClusterIfTheyMetAtOneProcess() {
+    void theSameClusterRequiresTheSameIdAndACommonServerProcess() {
         assertSame(true, identity(Assurance.NONE, A), identity(Assurance.NONE, A, B));
         assertSame(false, identity(Assurance.NONE, A), identity(Assurance.NONE, B));
         ClusterIdentity other = new ClusterIdentity(UUID.randomUUID(), Assurance.NONE, Set.of(A));
@@ -180,7 +181,7 @@ class SharedBlocksTest {
     }
 
     @Test
-    void whoWantsProofWantsTheSameAsTheOtherWhoDoes() {
+    void twoVerifyingClientsMustHaveSeenTheSameServerKey() {
         Peer between = new Peer(A.node(), A.incarnation(), "key of somebody in between");
         ClusterIdentity checked = identity(Assurance.CHECKED, A);
         assertSame(false, checked, identity(Assurance.CHECKED, between));
@@ -189,7 +190,7 @@ class SharedBlocksTest {
     }
 
     @Test
-    void nobodyTakesWhatCameWithLessProof() {
+    void aClientTrustsNoBlockWithWeakerVerification() {
         BlockServer plain =
                 new BlockServer(new Peer("n1", A.incarnation(), "open"), Assurance.NONE);
         BlockServer encrypted = new BlockServer(B, Assurance.ENCRYPTED);
@@ -209,7 +210,7 @@ class SharedBlocksTest {
     }
 
     @Test
-    void nothingSaidAboutTlsIsNoTlsOnThisMachine() throws Exception {
+    void defaultAndDisabledTlsShareBlocksOnLoopback() throws Exception {
         ScriptedCluster cluster = cluster();
         SharedBlocks unset = blocks(cluster, TlsSettings.UNSET);
         TlsSettings disabled = new TlsSettings(Mode.DISABLE, null, null, null);

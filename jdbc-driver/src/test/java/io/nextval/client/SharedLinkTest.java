@@ -33,7 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** What one caller on a link does, whatever it is, keeps no other from its answer. */
+/** No caller on a shared link can keep another caller from getting its response. */
 @Timeout(60)
 class SharedLinkTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -69,7 +69,7 @@ class SharedLinkTest {
         return new RetryingCall(known, known.groupOf(orders.slot()), request, null);
     }
 
-    private static boolean isSomebodyIn(Class<?> type, String method) {
+    private static boolean isAnyThreadIn(Class<?> type, String method) {
         return Thread.getAllStackTraces().values().stream()
                 .flatMap(Arrays::stream)
                 .anyMatch(
@@ -79,17 +79,17 @@ class SharedLinkTest {
     }
 
     @Test
-    void aCallIsGivenUpThoughAnotherThreadIsJustAboutToSendIt() throws Exception {
+    void abandonsACallThatAnotherThreadIsAboutToSend() throws Exception {
         RetryingCall call = call(new Ping());
         Exchange offered = requireNonNull(call.offer(Thread.currentThread()));
         Future<Frame> late = threads.submit(call::giveUp);
-        await().until(() -> isSomebodyIn(RetryingCall.class, "giveUp"));
+        await().until(() -> isAnyThreadIn(RetryingCall.class, "giveUp"));
         assertThat(link.start(offered, null)).isTrue();
         assertThat(late.get(10, TimeUnit.SECONDS)).isNull();
     }
 
     @Test
-    void aRedirectThatComesInTheLastMomentIsNoAnswer() {
+    void aLateRedirectIsNotADefiniteResponse() {
         RetryingCall call = call(new Next(1, new Ticket(99, 1, 1), 1, 1, false));
         Exchange offered = requireNonNull(call.offer(Thread.currentThread()));
         assertThat(link.start(offered, null)).isTrue();
@@ -99,7 +99,7 @@ class SharedLinkTest {
     }
 
     @Test
-    void theReaderRoleGoesToAnotherWhenItWasHandedToOneWhoGaveUp() throws Exception {
+    void passesTheReaderRoleOnWhenTheWokenWaiterAbandonsItsExchange() throws Exception {
         cluster.node(0).script(request -> request instanceof Ping ? new Obey() : new Ignore());
         CountDownLatch asked = new CountDownLatch(1);
         Thread waiting =
@@ -138,18 +138,18 @@ class SharedLinkTest {
                                         new Exchange(link, large, null, Thread.currentThread()),
                                         Deadline.after(SECONDS_20)));
         Class<?> output = Class.forName(Link.class.getPackageName() + ".FrameOutput");
-        await().until(() -> isSomebodyIn(output, "writeGuarded"));
+        await().until(() -> isAnyThreadIn(output, "writeGuarded"));
         long start = System.nanoTime();
         assertThatThrownBy(() -> orders.next(TimeUnit.MILLISECONDS.toNanos(300)))
                 .hasMessageContaining("no number was consumed");
         assertThat(System.nanoTime() - start).isLessThan(TimeUnit.SECONDS.toNanos(3));
         assertThat(writer.isDone()).isFalse();
         cluster.node(0).resume();
-        assertThat(orders.next(SECONDS_20)).as("what was taken back is not sent").isEqualTo(2);
+        assertThat(orders.next(SECONDS_20)).as("an abandoned request is not sent").isEqualTo(2);
     }
 
     @Test
-    void nobodyWaitsForAReplyThatWasLostInAnErrorOfTheReader() {
+    void anErrorInTheReaderEndsAllExchanges() {
         cluster.node(0).script(request -> request instanceof Ping ? new Obey() : new Ignore());
         Exchange failing =
                 new Exchange(

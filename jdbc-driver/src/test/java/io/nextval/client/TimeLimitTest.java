@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Calls end when their time is up, and short ones find their way as long ones do. */
+/** Calls end at their deadline, and calls with short timeouts fail over as others do. */
 @Timeout(60)
 class TimeLimitTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -63,7 +63,7 @@ class TimeLimitTest {
     }
 
     @Test
-    void leavesASilentNodeThoughNoCallIsPatient() throws Exception {
+    void leavesASilentNodeEvenIfEveryCallHasAShortTimeout() throws Exception {
         SequenceHandle orders = connect(400);
         cluster.node(0).pause();
         cluster.leader(1);

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Logging in over TLS, bound to the connection where that is possible. */
+/** Logins over TLS, with channel binding where it is possible. */
 @Timeout(120)
 class TlsLoginTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -85,7 +85,7 @@ class TlsLoginTest {
     }
 
     @Test
-    void letsTheServerNoticeWhoSitsInBetween() {
+    void letsTheServerDetectAManInTheMiddle() {
         bound.certificateHash(new byte[32]);
         assertThatThrownBy(() -> connect(bound, ChannelBindingMode.PREFER))
                 .isInstanceOfSatisfying(
@@ -93,21 +93,21 @@ class TlsLoginTest {
     }
 
     @Test
-    void saysThatItCouldHaveBoundALoginThatIsNotOfferedBound() throws Exception {
+    void signalsChannelBindingSupportIfTheServerDoesNotOfferIt() throws Exception {
         connect(unbound, ChannelBindingMode.PREFER);
         assertThat(first().mechanism()).isEqualTo("SCRAM-SHA-256");
         assertThat(first().data()).startsWith("y,,");
     }
 
     @Test
-    void bindsNothingWhereThatIsDisabled() throws Exception {
+    void usesNoChannelBindingIfItIsDisabled() throws Exception {
         connect(bound, ChannelBindingMode.DISABLE);
         assertThat(first().mechanism()).isEqualTo("SCRAM-SHA-256");
         assertThat(first().data()).startsWith("n,,");
     }
 
     @Test
-    void refusesAServerThatDoesNotOfferABoundLoginWhereThatIsRequired() {
+    void refusesAServerWithoutChannelBindingIfItIsRequired() {
         assertThatThrownBy(() -> connect(unbound, ChannelBindingMode.REQUIRE))
                 .hasMessageContaining("does not offer SCRAM with channel binding")
                 .hasMessageContaining("channelBinding=require");

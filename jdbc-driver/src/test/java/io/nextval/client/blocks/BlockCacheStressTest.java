@@ -21,9 +21,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Many callers at once, with blocks that end after milliseconds, requests for one and for several
- * values, and values drawn directly in between: no value twice, and of two calls of which one
- * returned before the other began the first has the earlier value.
+ * Concurrent callers mix requests for one value, for several values and direct draws, with leases
+ * of milliseconds. No value is issued twice, and a call that returned before another began has the
+ * earlier value.
  */
 @Timeout(120)
 class BlockCacheStressTest {
@@ -40,14 +40,14 @@ class BlockCacheStressTest {
     }
 
     @RepeatedTest(5)
-    void handsOutEachValueOnceAndInTheOrderOfTheCalls() throws Exception {
+    void issuesEachValueOnceAndInCallOrder() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(20);
         assertOnceAndInOrder(sequence, List.of(sequence.cache()));
     }
 
-    /** Some have slow connections, so that others overtake their reservations. */
+    /** Some clients have slow connections, so that others overtake their reservations. */
     @RepeatedTest(5)
-    void doesSoForManyClientsThatOvertakeEachOther() throws Exception {
+    void issuesEachValueOnceAndInOrderWhenClientsOvertakeEachOther() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ofImpatient(20, 50_000);
         List<BlockTaker> clients = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -56,9 +56,9 @@ class BlockCacheStressTest {
         assertOnceAndInOrder(sequence, clients);
     }
 
-    /** Two of them see different servers, and the others do not look. */
+    /** Two clients authenticate servers with different keys; the other two authenticate none. */
     @RepeatedTest(5)
-    void givesNobodyWhatCameWithLessProofThanHeWants() throws Exception {
+    void issuesNoValueFromAServerThatTheClientDoesNotTrust() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ofImpatient(20, 50_000);
         List<ScriptedUser> users =
                 List.of(

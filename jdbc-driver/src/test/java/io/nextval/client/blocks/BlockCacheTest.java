@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** What callers get from reserved blocks, and when they do not. */
+/** How callers get values from reserved blocks, and when they draw directly or fail instead. */
 @Timeout(60)
 class BlockCacheTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -95,7 +95,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void reservesAheadAsSoonAsThereIsAThreadForIt() throws Exception {
+    void reservesAheadOnceAThreadIsAvailable() throws Exception {
         AheadThreads shared = new AheadThreads();
         ScriptedSequence sequence = new ScriptedSequence(1, Long.MAX_VALUE, 1, 1_000, shared);
         CountDownLatch busy = new CountDownLatch(1);
@@ -138,7 +138,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void throwsAwayWhatIsLeftWhenTheValidityEnds() throws Exception {
+    void discardsTheRestOfABlockWhenItsLeaseExpires() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(100);
         sequence.validFor(30);
         long began = System.nanoTime();
@@ -150,7 +150,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void countsTheValidityFromBeforeTheRequest() throws Exception {
+    void startsTheLeaseBeforeTheRequest() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(100);
         sequence.validFor(50);
         sequence.shut();
@@ -166,7 +166,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void givesSeveralValuesInARowAndThrowsTheRestAwayWhenItIsTooLittle() throws Exception {
+    void returnsConsecutiveValuesAndDiscardsARemainderThatIsTooSmall() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(10);
         assertThat(next(sequence)).isEqualTo(1);
         assertThat(next(sequence, 7)).isEqualTo(new Granted(7, 2, 7, 1, null));
@@ -177,7 +177,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void drawsDirectlyWhatIsMoreThanTheCacheAndGoesOnBehindIt() throws Exception {
+    void drawsMoreValuesThanTheCacheDirectlyAndContinuesAfterThem() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(10);
         assertThat(next(sequence)).isEqualTo(1);
         Granted many = next(sequence, 50);
@@ -186,7 +186,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aValueDrawnDirectlyPassesTheReservationThatIsUnderWay() throws Exception {
+    void aDirectDrawInvalidatesTheReservationInFlight() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(10);
         sequence.shut();
         Future<Long> waiting = threads.submit(() -> next(sequence));
@@ -243,7 +243,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void handsOutTheLastValuesAndThenSaysThatTheSequenceIsExhausted() throws Exception {
+    void issuesTheLastValuesAndThenReportsExhaustion() throws Exception {
         ScriptedSequence sequence = new ScriptedSequence(1, 14, 1, 10);
         for (int i = 1; i <= 10; i++) {
             assertThat(next(sequence)).isEqualTo(i);
@@ -267,7 +267,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void refusesTogetherThoseWhoWaitedAndNobodyWhoComesLater() throws Exception {
+    void failsWaitingCallersButNotLaterOnes() throws Exception {
         ScriptedSequence sequence = new ScriptedSequence(1, 1, 1, 10);
         assertThat(next(sequence)).isEqualTo(1);
         sequence.shut();
@@ -288,7 +288,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aWaitingCallerLeavesWhenItsTimeIsUpAndTheOthersGetTheirValues() throws Exception {
+    void aWaitingCallerTimesOutWithoutAffectingTheOthers() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(10);
         sequence.shut();
         Future<Long> patient = threads.submit(() -> next(sequence));
@@ -302,7 +302,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void anotherCallerReservesWhenTheOneThatDidHasLeft() throws Exception {
+    void anotherCallerReservesWhenTheReservingCallerIsCancelled() throws Exception {
         ScriptedSequence sequence = ScriptedSequence.ascending(10);
         sequence.shut();
         CompletableFuture<Deadline> deadline = new CompletableFuture<>();

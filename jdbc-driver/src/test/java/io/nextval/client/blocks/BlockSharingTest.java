@@ -45,7 +45,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void theyGetTheValuesOfOneSetInTheOrderOfTheirCalls() throws Exception {
+    void clientsGetValuesFromSharedBlocksInCallOrder() throws Exception {
         for (int i = 1; i <= 2_000; i += 2) {
             assertThat(next(ann)).isEqualTo(i);
             assertThat(next(bob)).isEqualTo(i + 1);
@@ -54,7 +54,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void aUserWhoMayNotDrawGetsNothingThoughThereIsABlock() throws Exception {
+    void aUserWithoutThePrivilegeGetsNoValueFromASharedBlock() throws Exception {
         bob.revoke();
         assertThat(next(ann)).isEqualTo(1);
         assertDenied(() -> next(bob));
@@ -62,7 +62,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void aUserLosesTheRightWithTheBlockHeReservedHimself() throws Exception {
+    void aRevokedUserLosesAccessWhenItsOwnLeaseExpires() throws Exception {
         sequence.validFor(200);
         assertThat(next(ann)).isEqualTo(1);
         long begun = System.nanoTime();
@@ -78,7 +78,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void aUserWhoKeepsTheRightGoesOnWhileOthersReserve() throws Exception {
+    void aPrivilegedUserKeepsDrawingWhileOthersReserve() throws Exception {
         sequence.validFor(100);
         long end = System.nanoTime() + 500_000_000;
         long last = 0;
@@ -92,7 +92,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void aRefusalIsToldToTheUserWhomItConcernsOnly() throws Exception {
+    void aPermissionErrorReachesOnlyTheAffectedUser() throws Exception {
         sequence.shut();
         Future<Long> first = threads.submit(() -> next(ann));
         await().until(() -> sequence.held() == 1);
@@ -112,7 +112,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void nobodyWaitsLongForAClientThatIsCutOff() throws Exception {
+    void overtakesTheReservationOfADisconnectedClient() throws Exception {
         ann.disconnect();
         Future<Long> late = threads.submit(() -> next(ann));
         await().until(() -> ann.reservations() == 1);
@@ -138,7 +138,7 @@ class BlockSharingTest {
     }
 
     @Test
-    void whatIsReservedOfANewSequenceOfTheNameEndsWhatWasOfTheOldOne() throws Exception {
+    void aBlockOfARecreatedSequenceDiscardsTheOldBlocks() throws Exception {
         assertThat(next(ann)).isEqualTo(1);
         sequence.recreate(8, 5_000);
         assertThat(next(bob)).isEqualTo(5_000);

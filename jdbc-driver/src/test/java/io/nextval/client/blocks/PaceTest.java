@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How many values are reserved at once, and when the next ones are asked for. */
+/** How many values are reserved at once, and when the next reservation is due. */
 @Timeout(20)
 class PaceTest {
     private static final long MILLI = 1_000_000;
@@ -24,7 +24,7 @@ class PaceTest {
     }
 
     @Test
-    void asksForOneBlockAtFirstAndForFourTimesAsMuchAtMostFromThenOn() {
+    void startsWithOneBlockAndGrowsAtMostFourfold() {
         List<Long> asked = new ArrayList<>();
         asked.add(after(0, 0));
         for (int i = 0; i < 7; i++) {
@@ -35,7 +35,7 @@ class PaceTest {
     }
 
     @Test
-    void asksForWhatIsUsedUpInATenthOfASecond() {
+    void reservesEnoughForATenthOfASecond() {
         long asked = 0;
         for (int i = 0; i < 10; i++) {
             asked = after(50, 480);
@@ -45,7 +45,7 @@ class PaceTest {
     }
 
     @Test
-    void asksForAsMuchAsCallersWaitFor() {
+    void reservesEnoughForAllWaitingCallers() {
         assertThat(after(0, 0)).isEqualTo(100);
         assertThat(pace.values(100, 350, 0, MILLI)).isEqualTo(400);
     }
@@ -59,7 +59,7 @@ class PaceTest {
     }
 
     @Test
-    void asksForTheNextBlockInTimeForFourRoundTrips() {
+    void requestsTheNextBlockFourRoundTripsEarly() {
         after(0, 0);
         after(10, 1_000);
         assertThat(pace.aheadAt(10_000)).as("50 ms at 100 a ms").isEqualTo(5_000);
@@ -69,7 +69,7 @@ class PaceTest {
     }
 
     @Test
-    void asksForTheNextBlockWithTheLastValueWhenFewAreUsed() {
+    void requestsTheNextBlockAtTheLastValueWhenTheRateIsLow() {
         after(0, 0);
         after(10_000, 1);
         assertThat(pace.aheadAt(100)).isEqualTo(99);

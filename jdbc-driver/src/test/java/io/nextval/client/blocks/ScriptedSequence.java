@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A sequence as a server keeps it, with a gate in which reservations can be held up. */
+/** A server-side sequence, with a gate that can block reservations. */
 final class ScriptedSequence implements BlockSource {
     private static final BlockServer SERVER =
             new BlockServer(new Peer("n1", new UUID(1, 1), "open"), Assurance.NONE);
@@ -37,7 +37,7 @@ final class ScriptedSequence implements BlockSource {
     private boolean ended;
     private volatile long largest;
 
-    /** The only one of its client. */
+    /** Creates a sequence with its own background threads, as if it were its client's only one. */
     ScriptedSequence(long first, long last, long increment, long size) {
         this(first, last, increment, size, new AheadThreads());
     }
@@ -66,7 +66,9 @@ final class ScriptedSequence implements BlockSource {
         return new ScriptedSequence(1, Long.MAX_VALUE, 1, size);
     }
 
-    /** Whose clients wait for each other's reservations only so long. */
+    /**
+     * Creates a sequence whose clients wait at most {@code nanos} for each other's reservations.
+     */
     static ScriptedSequence ofImpatient(long size, long nanos) {
         BlockCache shared = new BlockCache(nanos);
         return new ScriptedSequence(1, Long.MAX_VALUE, 1, size, new AheadThreads(), shared);
@@ -85,7 +87,7 @@ final class ScriptedSequence implements BlockSource {
         run(() -> validMillis = millis);
     }
 
-    /** As ALTER … CACHE 1 does: reservations give nothing. */
+    /** As ALTER … CACHE 1 does: reservations return no values. */
     void turnStrict() {
         run(() -> size = 1);
     }
@@ -112,7 +114,7 @@ final class ScriptedSequence implements BlockSource {
                 });
     }
 
-    /** From now on reservations wait, before they are carried out. */
+    /** Closes the gate: reservations block before they are executed. */
     void shut() {
         run(() -> shut = true);
     }
@@ -121,7 +123,7 @@ final class ScriptedSequence implements BlockSource {
         run(() -> shut = false);
     }
 
-    /** Reservations that wait now. */
+    /** The reservations that are blocked at the gate. */
     int held() {
         return held.get();
     }
@@ -130,7 +132,7 @@ final class ScriptedSequence implements BlockSource {
         return reservations.get();
     }
 
-    /** Reservations that no caller waited for when they were begun. */
+    /** The reservations that were started in the background. */
     int ahead() {
         return ahead.get();
     }
@@ -139,7 +141,7 @@ final class ScriptedSequence implements BlockSource {
         return draws.get();
     }
 
-    /** The most values that were asked for at once. */
+    /** The most values that one reservation requested. */
     long largest() {
         return largest;
     }

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Another client of a sequence, with a user who may lose the right to draw, and with demands on who
- * the server is.
+ * Another client of a sequence, with its own server verification and a user whose privilege can be
+ * revoked.
  */
 final class ScriptedUser implements BlockSource {
     private final ScriptedSequence sequence;
@@ -35,12 +35,12 @@ final class ScriptedUser implements BlockSource {
         this(sequence, 0, Assurance.NONE, "open");
     }
 
-    /** Answers to this client are on their way for up to so long. */
+    /** Creates a client whose reservations are answered after a random delay up to this limit. */
     ScriptedUser(ScriptedSequence sequence, long delayNanosMax) {
         this(sequence, delayNanosMax, Assurance.NONE, "open");
     }
 
-    /** That sees a server with this key. */
+    /** Creates a client that is connected to a server with this key. */
     ScriptedUser(ScriptedSequence sequence, Assurance assurance, String key) {
         this(sequence, 0, assurance, key);
     }
@@ -60,7 +60,7 @@ final class ScriptedUser implements BlockSource {
         revoked = true;
     }
 
-    /** From now on answers to this client are on their way until it is reconnected. */
+    /** Delays the responses to this client's reservations until {@link #reconnect}. */
     void disconnect() {
         connected = new CountDownLatch(1);
     }
@@ -77,7 +77,7 @@ final class ScriptedUser implements BlockSource {
         return server.assurance();
     }
 
-    /** Whether a server has given the value to this client itself. */
+    /** Returns whether a server granted the value to this client itself. */
     boolean wasGiven(long value) {
         Map.Entry<Long, Long> run = given.floorEntry(value);
         return run != null && value <= run.getValue();

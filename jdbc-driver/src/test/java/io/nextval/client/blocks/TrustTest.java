@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.concurrent.TimeUnit;
 
-/** Clients that ask for different proof of who the server is take from the same blocks. */
+/** Clients that verify servers differently share the blocks of a sequence. */
 @Timeout(60)
 class TrustTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
@@ -30,7 +30,7 @@ class TrustTest {
     }
 
     @Test
-    void theyGetTheValuesOfOneSetAndNobodyGetsOneWithLessProof() throws Exception {
+    void clientsShareBlocksButTakeNoValueWithWeakerVerification() throws Exception {
         long last = 0;
         for (int i = 0; i < 10_000; i++) {
             long first = next(plain);
@@ -45,12 +45,12 @@ class TrustTest {
         }
         assertThat(last).as("few are thrown away").isLessThan(31_000);
         assertThat(plain.reservations() + encrypted.reservations())
-                .as("who is not trusted leaves it to who is")
+                .as("weaker clients let the strictest one reserve")
                 .isLessThan(10);
     }
 
     @Test
-    void whoAsksForMoreTakesNothingOfWhatIsThere() throws Exception {
+    void aStricterClientDiscardsTheBlockOfAWeakerOne() throws Exception {
         assertThat(next(plain)).isEqualTo(1);
         assertThat(next(checked)).isEqualTo(101);
         assertThat(next(plain)).isEqualTo(102);
@@ -58,7 +58,7 @@ class TrustTest {
     }
 
     @Test
-    void whoAsksForLessGoesOnAloneWhenTheOtherCanNot() throws Exception {
+    void aWeakerClientReservesForItselfWhenTheStricterOneCannot() throws Exception {
         next(checked);
         next(plain);
         checked.revoke();
@@ -72,7 +72,7 @@ class TrustTest {
     }
 
     @Test
-    void thoseWhoSeeDifferentServersNeverGetEachOthersValues() throws Exception {
+    void clientsThatVerifiedDifferentKeysNeverShareValues() throws Exception {
         ScriptedUser other = user(Assurance.CHECKED, "another key");
         long last = 0;
         for (int i = 0; i < 100; i++) {

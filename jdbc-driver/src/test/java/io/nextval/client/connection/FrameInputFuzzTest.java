@@ -32,13 +32,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whatever a server sends, in whatever pieces and with whatever pauses, the driver cuts the same
- * frames out of it, and stops at the same violation. The first byte of an input is the size of the
- * pieces.
+ * However a server's bytes are fragmented and delayed, the driver decodes the same frames and stops
+ * at the same protocol violation. The first byte of an input is the fragment size.
  */
 @Timeout(30)
 class FrameInputFuzzTest {
-    /** A frame that is not complete is kept in a buffer that doubles; objects come on top. */
+    /** An incomplete frame is kept in a buffer that doubles; decoded objects add to that. */
     private static final int BYTES_EACH = 1_000;
 
     static List<byte[]> streams() {
@@ -107,7 +106,7 @@ class FrameInputFuzzTest {
         }
     }
 
-    /** All bytes but the first, in pieces; if so wanted, there is nothing at every other read. */
+    /** Returns all bytes but the first, in fragments. Optionally, every second read times out. */
     private static final class Pieces extends InputStream {
         private final byte[] bytes;
         private final int piece;

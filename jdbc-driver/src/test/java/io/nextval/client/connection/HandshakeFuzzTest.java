@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whatever a server says to the driver's Hello, the driver is in, or it gives up in words; and it
- * takes no server for its own that asked for a login and does not know the user.
+ * Whatever a server replies to Hello, the driver either connects or fails with a message. It never
+ * accepts a server that requested a login but did not prove that it has the user's verifier.
  */
 @Timeout(30)
 class HandshakeFuzzTest {

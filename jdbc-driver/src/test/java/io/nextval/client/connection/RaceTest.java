@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /** When the attempts of a race start. */
 @Timeout(60)
 class RaceTest {
-    /** What docs/protocol.md promises, whatever the code says. */
+    /** The delay that docs/protocol.md specifies, deliberately not taken from the code. */
     private static final long STAGGER_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final int HOSTS = 5;
@@ -41,7 +41,7 @@ class RaceTest {
     }
 
     @Test
-    void startsEachAttemptAMomentAfterTheOneBeforeWhileAllAreWaitedFor() {
+    void staggersAttemptsWhileEarlierOnesArePending() {
         List<Endpoint> hosts =
                 IntStream.rangeClosed(1, HOSTS).mapToObj(i -> new Endpoint("h" + i, i)).toList();
         long begin = System.nanoTime();

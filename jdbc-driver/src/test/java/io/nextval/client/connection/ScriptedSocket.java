@@ -52,12 +52,12 @@ final class ScriptedSocket extends Socket {
         this.password = password.toCharArray();
     }
 
-    /** The script asked for a login. */
+    /** Whether the script requested a login. */
     boolean asked() {
         return asked;
     }
 
-    /** The script showed that it knows the user, as only {@code $} can. */
+    /** Whether the script sent a valid server signature, which requires {@code $}. */
     boolean proved() {
         return proved;
     }

@@ -33,7 +33,7 @@ final class DrippingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
-    void loseNothing(String protocol) throws Exception {
+    void readTimeoutsLoseNoBytes(String protocol) throws Exception {
         TestAuthority authority = new TestAuthority(folder, "ca");
         Issued own = authority.issue("server", "DNS:localhost");
         TlsSettings settings =
@@ -79,7 +79,7 @@ final class DrippingTest {
                                 try {
                                     client.getInputStream().transferTo(upstream.getOutputStream());
                                 } catch (IOException e) {
-                                    // over
+                                    // The connection was closed.
                                 }
                             },
                             "proxy");

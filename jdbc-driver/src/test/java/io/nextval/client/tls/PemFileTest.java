@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What is said about files that are not what they should be. */
+/** Reading PEM files, and the error messages for invalid ones. */
 @Timeout(60)
 final class PemFileTest {
     @TempDir static Path folder;
@@ -70,7 +70,7 @@ final class PemFileTest {
     }
 
     @Test
-    void tellsHowToConvertAKeyOfTheOldForm() {
+    void explainsHowToConvertAPkcs1Key() {
         Path old = converted("old.key", "rsa", "-traditional");
         assertKeyRefused(old, "'RSA PRIVATE KEY'", "openssl pkcs8 -topk8 -nocrypt -in " + old);
     }
@@ -116,7 +116,7 @@ final class PemFileTest {
     }
 
     @Test
-    void showsNoKey() throws IOException {
+    void neverPrintsThePrivateKey() throws IOException {
         Credentials credentials = Credentials.read("c", rsa.cert(), "k", rsa.key());
         assertThat(credentials.toString()).isEqualTo("certificate of CN=rsa");
     }

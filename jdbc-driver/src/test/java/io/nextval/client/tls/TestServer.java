@@ -21,14 +21,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.TrustManager;
 
-/** A TLS server of the JDK on a loopback port; what it does with each connection the test says. */
+/** A JDK TLS server on a loopback port. The test specifies how it handles each connection. */
 final class TestServer implements Closeable {
     private final ServerSocket listener;
     private final Conversation conversation;
 
-    /** What is done with a connection, on a thread of its own; then it is closed. */
+    /** Handles one connection on its own thread. The connection is closed afterwards. */
     interface Conversation {
-        /** Sends back what comes. */
+        /** Echoes all input. */
         Conversation ECHO =
                 socket -> {
                     InputStream in = socket.getInputStream();
@@ -46,7 +46,7 @@ final class TestServer implements Closeable {
         this(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), conversation);
     }
 
-    /** With TLS of one version, and the client's certificate demanded if there is a {@code ca}. */
+    /** With one TLS version. Requires a client certificate if {@code ca} is given. */
     TestServer(
             TestAuthority.Issued own, @Nullable Path ca, String protocol, Conversation conversation)
             throws IOException, GeneralSecurityException {

@@ -34,7 +34,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
-/** The driver's TLS against servers that are what they should not be. */
+/** The driver's TLS against correct, misconfigured and untrusted servers. */
 @Timeout(60)
 final class TlsTest {
     private static final String TLS13 = "TLSv1.3";
@@ -164,7 +164,7 @@ final class TlsTest {
     }
 
     @Test
-    void requireWithARootChecksWhoSignedButNotTheHost() throws Exception {
+    void requireWithARootChecksTheIssuerButNotTheHost() throws Exception {
         TlsSettings require = settings(Mode.REQUIRE, ours.cert(), null);
         try (TestServer at = echo(ours.issue("elsewhere", "DNS:elsewhere"));
                 Socket socket = at.connect("localhost", require)) {
@@ -176,7 +176,7 @@ final class TlsTest {
     }
 
     @Test
-    void loopbackNeedsNoTlsUnlessAFileSaysSo() throws Exception {
+    void loopbackUsesNoTlsUnlessAPemFileIsSet() throws Exception {
         try (TestServer plain = new TestServer(Conversation.ECHO);
                 Socket socket = plain.connect("localhost", TlsSettings.UNSET)) {
             assertThat(socket).isNotInstanceOf(SSLSocket.class);
@@ -206,7 +206,7 @@ final class TlsTest {
     }
 
     @Test
-    void givesUpOnASilentServerWhenTimeIsUp() throws Exception {
+    void timesOutOnASilentServer() throws Exception {
         CountDownLatch done = new CountDownLatch(1);
         try (TestServer at = new TestServer(socket -> awaitQuietly(done));
                 Socket socket = at.connect()) {
@@ -226,7 +226,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {TLS13, "TLSv1.2"})
-    void showsItsCertificateWhenTheServerDemandsOne(String protocol) throws Exception {
+    void presentsItsCertificateWhenTheServerRequiresOne(String protocol) throws Exception {
         Issued client = ours.issue("client-" + protocol, "");
         Issued foreign = others.issue("foreign-" + protocol, "");
         try (TestServer at = new TestServer(server, ours.cert(), protocol, Conversation.ECHO)) {
@@ -275,7 +275,7 @@ final class TlsTest {
     }
 
     @Test
-    void readsAndWritesMuchAtTheSameTime() throws Exception {
+    void readsAndWritesMegabytesConcurrently() throws Exception {
         byte[] sent = new byte[3_000_000];
         new Random(7).nextBytes(sent);
         try (TestServer at = echo(server);
