@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /** A status in lines for people. */
 public final class StatusText {
-    /** Who lacks less goes along with the others, which take new entries all the time. */
+    /** A lag of fewer entries is not shown: it is normal while the log keeps growing. */
     private static final long BEHIND_MIN = 100;
 
     /** What {@link #problems} begins with; scripts look for it. */

@@ -36,7 +36,8 @@ final class HttpExchanges extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchanges.class);
 
     /**
-     * Nothing but the port's own files is run or shown, by nobody else's page, and kept nowhere.
+     * The Content-Security-Policy of every response: a page may load only this port's own
+     * resources, and no page may embed it in a frame.
      */
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
