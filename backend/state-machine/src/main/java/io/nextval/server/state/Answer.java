@@ -8,21 +8,21 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/** What the state says to one command. Immutable. */
+/** The state machine's response to one command. Immutable. */
 public sealed interface Answer {
     /**
-     * The SQLSTATE of the notice that something was not done because applications of other
-     * databases need the sequence as it is.
+     * The SQLSTATE of the notice that a change was skipped because applications of other databases
+     * depend on the sequence.
      */
     String KEPT = SqlState.BLOCKS_KEPT;
 
-    /** The SQLSTATE of the warning that the number of a key is void. */
+    /** The SQLSTATE of the warning that the number of an idempotency key is void. */
     String VOID_KEY = SqlState.VOID_KEY;
 
-    /** The SQLSTATE of the warning that a statement has forgotten keys or accounts. */
+    /** The SQLSTATE of the warning that a statement has deleted idempotency keys or accounts. */
     String FORGOTTEN = SqlState.RECORDS_FORGOTTEN;
 
-    /** The client's registration number, never used for another client. */
+    /** The number of the client session, which is never reused for another client. */
     record Registered(long registration) implements Answer {}
 
     /**
@@ -34,22 +34,22 @@ public sealed interface Answer {
 
     /**
      * Values {@code first + i × increment} for {@code i} below {@code count}, of a sequence with
-     * CACHE. Values for waiting callers are answered like this as well, so that their driver learns
-     * that it may reserve. No values if some were to be reserved of a sequence served strictly.
+     * CACHE. Plain draws get this answer too, so that the driver learns that it may reserve blocks.
+     * An attempt to reserve values of a strict sequence gets no values.
      *
-     * @param validMillis how long a driver may hand them out by itself, counted from before it
-     *     first asked; 0 if they must be used at once
-     * @param cache the sequence's CACHE, 1 if it is served strictly
+     * @param validMillis the lease: how long the driver may issue the values locally, counted from
+     *     before its first attempt; 0 if they must be used at once
+     * @param cache the sequence's CACHE, or 1 if the sequence is strict
      */
     record Reserved(
             long sequenceId, long first, long count, long increment, long validMillis, long cache)
             implements Answer {}
 
     /**
-     * The command was carried out, but its client is told so only when log time has passed a
-     * moment: until then drivers may hand out values that they reserved before.
+     * The command was executed, but its answer is withheld until the given log time, when the
+     * leases of earlier blocks have expired.
      *
-     * @param answer what the client is told then; neither this kind nor {@link Started}
+     * @param answer the answer to send then; never {@code Held} or {@link Started}
      */
     record Held(long untilLogMillis, Answer answer) implements Answer {}
 
@@ -60,12 +60,12 @@ public sealed interface Answer {
     record Coded(Granted value, String code, @Nullable NoticeText warning) implements Answer {}
 
     /**
-     * The command needs today's date in this time zone, which only the leader may take. Nothing was
-     * consumed or recorded: the leader proposes the command again, with the date.
+     * The command needs today's date in this time zone, and only the leader may read the clock.
+     * Nothing was consumed or recorded: the leader proposes the command again, with the date.
      */
     record NeedsDate(String zone) implements Answer {}
 
-    /** The command was carried out, or there was nothing to do. */
+    /** The command was executed, or there was nothing to do. */
     record Done(List<NoticeText> notices) implements Answer {
         public Done {
             notices = List.copyOf(notices);
@@ -73,12 +73,12 @@ public sealed interface Answer {
     }
 
     /**
-     * So many of the sequences were created, from the first on, and the next one could not be; or
-     * so many accounts were added or changed.
+     * The first {@code count} sequences were created, and the next one, if any, could not be. For
+     * other commands, the number of accounts or counters that were added or changed.
      */
     record Created(int count) implements Answer {}
 
-    /** The command was refused for good; nothing was consumed. Empty texts are absent ones. */
+    /** The command was refused permanently; nothing was consumed. An absent text is empty. */
     record Rejected(String sqlState, String message, String detail, String hint)
             implements Answer {}
 
@@ -86,17 +86,17 @@ public sealed interface Answer {
     record Started(long taskId) implements Answer {}
 
     /**
-     * What is asked for is locked by a task that is under way, or not settled yet in another way.
-     * Nothing was consumed or recorded: the same ticket may be tried again soon.
+     * The target is locked by a running task, or temporarily unavailable for another reason.
+     * Nothing was consumed or recorded: the client may retry with the same request id.
      */
     record Busy() implements Answer {}
 
-    /** A group's part of a task is prepared; said to the node that works on the task. */
+    /** The group has prepared its part of a task. Sent to the task's coordinator. */
     record Prepared(Finding finding) implements Answer {}
 
     /** This group does not own the sequence's slot. Nothing was consumed. */
     record Moved() implements Answer {}
 
-    /** The registration is unknown: it was never given, or its client was idle for too long. */
+    /** The client session is unknown: it never existed, or it expired while idle. */
     record Expired() implements Answer {}
 }

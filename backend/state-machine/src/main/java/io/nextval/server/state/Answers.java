@@ -5,7 +5,7 @@ import io.nextval.sql.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The answers that are not refusals and need no values of their own. */
+/** Constants and factories for answers that are not refusals and carry no numbers. */
 public final class Answers {
     public static final Answer DONE = new Answer.Done(List.of());
     public static final Answer MOVED = new Answer.Moved();
@@ -15,8 +15,8 @@ public final class Answers {
     private Answers() {}
 
     /**
-     * The first few of many notices, and how many others there were: what a client is told is kept
-     * for its ticket, on every node, and everybody may name a thousand things that do not exist.
+     * Truncates a list of notices to the first few and a count of the rest. Every node stores the
+     * answer for retries, and any user can name a thousand objects that do not exist.
      */
     public static List<NoticeText> few(List<NoticeText> notices) {
         int named = StateLimits.NOTICES_NAMED_MAX;

@@ -8,20 +8,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Until when drivers may hand out what they reserved of what was dropped since, by its name and in
- * log time. The applying thread only.
+ * The log time at which the leases of a dropped sequence or schema expire, by name. The applying
+ * thread only.
  *
- * <p>Whoever creates or drops something of that name is told so only then, see {@code
- * docs/decisions/blocks.md}: it may be the one who dropped it first, and did not wait for the
- * answer. When there are too many names, what comes on top counts for every name: that may hold
- * somebody for nothing, and lets nobody pass too early.
+ * <p>The answer to a CREATE or DROP of that name is held until then, because it may come from a
+ * client that dropped the object and did not wait for the answer; see {@code
+ * docs/decisions/blocks.md}. When the table is full, the expiry of each further name applies to all
+ * names. That can delay an answer needlessly, but never releases one too early.
  */
 public final class DroppedBlocks<N extends Comparable<N>> {
     private record End<N extends Comparable<N>>(long untilMillis, N name) {}
 
     private final TreeMap<N, Long> untilByName = new TreeMap<>();
 
-    /** The same, the next to be over first. */
+    /** The same entries, earliest expiry first. */
     private final TreeSet<End<N>> ends =
             new TreeSet<>(
                     Comparator.<End<N>>comparingLong(End::untilMillis).thenComparing(End::name));
@@ -47,12 +47,12 @@ public final class DroppedBlocks<N extends Comparable<N>> {
         }
     }
 
-    /** Until when drivers may have blocks of this name; 0 if none are left. */
+    /** When the last lease for this name expires; 0 if there is none. */
     public long untilMillis(N name) {
         return Math.max(allUntilMillis, untilByName.getOrDefault(name, 0L));
     }
 
-    /** Forgets blocks that are over. */
+    /** Removes the expired leases. */
     public void forget(long nowMillis) {
         while (!ends.isEmpty() && ends.first().untilMillis() <= nowMillis) {
             untilByName.remove(ends.first().name());
@@ -64,7 +64,7 @@ public final class DroppedBlocks<N extends Comparable<N>> {
         }
     }
 
-    /** What the entries count in {@link HeapBytes}. */
+    /** The size of the entries, by {@link HeapBytes}. */
     public long heapBytes() {
         return heapBytes;
     }
@@ -84,7 +84,7 @@ public final class DroppedBlocks<N extends Comparable<N>> {
         return untilByName;
     }
 
-    /** For the names that there was no room for, and so for all; 0 if there are none. */
+    /** The latest expiry among names that did not fit, which applies to all names; or 0. */
     public long allUntilMillis() {
         return allUntilMillis;
     }

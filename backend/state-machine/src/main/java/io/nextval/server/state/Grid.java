@@ -4,7 +4,7 @@ import io.nextval.server.state.sequences.Invariants;
 
 import org.jspecify.annotations.Nullable;
 
-/** The numbers that whole steps lead to from an origin, the origin included. Immutable. */
+/** The arithmetic progression {@code origin + i × step} for {@code i ≥ 0}. Immutable. */
 public record Grid(long origin, long step) {
     /** The last number that does not pass the bound; null if the origin does. */
     public @Nullable Long upTo(long bound) {

@@ -5,16 +5,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * What tells a key from all others of a group: half of its SHA-256, mixed with the number of its
- * history. Immutable.
+ * Identifies an idempotency key within a group: half of the key's SHA-256, XORed with a mask
+ * derived from the number of its key history. Immutable.
  *
- * <p>Mixing spreads a key that many sequences have, as "1", over the table. It is undone with the
- * same number, so that a key can be taken to another history, in another cluster, by its hash.
+ * <p>The mask spreads a key that many sequences use, such as "1", over the table. Applying it twice
+ * restores the hash, so a key can move to another history or cluster by its hash alone.
  */
 public record KeyId(long high, long low) {
     private static final long GOLDEN = 0x9E37_79B9_7F4A_7C15L;
 
-    /** The hash of a key alone, as dumps have it. */
+    /** The unmasked hash of a key, as stored in dumps. */
     public static KeyId hash(String key) {
         byte[] hash;
         try {
@@ -22,12 +22,12 @@ public record KeyId(long high, long low) {
                     MessageDigest.getInstance("SHA-256")
                             .digest(key.getBytes(StandardCharsets.UTF_8));
         } catch (NoSuchAlgorithmException e) {
-            throw new BrokenStateException("every JVM has SHA-256, but not this one");
+            throw new BrokenStateException("this JVM lacks the required algorithm SHA-256");
         }
         return new KeyId(bigEndian(hash, 0), bigEndian(hash, 8));
     }
 
-    /** The id of the key with this hash in a history; and the hash of the key with this id. */
+    /** Converts a key's hash to its id in the given history, or that id back to the hash. */
     public KeyId in(int history) {
         return new KeyId(high ^ mixed(2L * history), low ^ mixed(2L * history + 1));
     }
@@ -45,7 +45,7 @@ public record KeyId(long high, long low) {
         return value;
     }
 
-    /** The finalizer of SplitMix64: neighbours become as different as any two. */
+    /** The finalizer of SplitMix64, which maps adjacent inputs to unrelated outputs. */
     private static long mixed(long number) {
         long z = (number + 1) * GOLDEN;
         z = (z ^ (z >>> 30)) * 0xBF58_476D_1CE4_E5B9L;

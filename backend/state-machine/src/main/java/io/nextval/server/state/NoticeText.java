@@ -1,4 +1,4 @@
 package io.nextval.server.state;
 
-/** A remark that comes with success: SQLSTATE (class 01 is a warning) and text. */
+/** A notice that accompanies a successful answer. SQLSTATE class 01 marks a warning. */
 public record NoticeText(String sqlState, String message) {}

@@ -1,7 +1,7 @@
 package io.nextval.server.state;
 
 /**
- * How many idempotency keys and accounts a sequence may hold. What it holds already stays.
+ * How many idempotency keys and accounts a sequence may hold. Lowering it deletes nothing.
  *
  * @param keys a count, or {@link #DEFAULT}
  * @param accounts likewise; a skipped range is one account

@@ -3,7 +3,7 @@ package io.nextval.server.state;
 import io.nextval.sql.SqlState;
 
 /**
- * The refusals that several parts of the state have, in PostgreSQL's words where it has them. The
+ * Refusals that several parts of the state share, in PostgreSQL's wording where it has one. The
  * texts of all refusals are recorded with the answers, so they are part of the replicated state.
  */
 public final class Refusals {
@@ -25,7 +25,7 @@ public final class Refusals {
                 "");
     }
 
-    /** For questions about numbers of which nobody kept accounts. */
+    /** For a request about the accounts of a sequence that keeps none. */
     public static Answer.Rejected noAccounts(SequenceName name) {
         return rejected(
                 SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,

@@ -3,14 +3,14 @@ package io.nextval.server.state;
 import java.util.Comparator;
 
 /**
- * The name of a sequence. Ordered, so that a hash table copes with names made to collide; the order
- * has no other meaning.
+ * The name of a sequence. Comparable only so that a hash table stays fast when a client chooses
+ * colliding names; the order has no other meaning.
  */
 public record SequenceName(String schema, String name) implements Comparable<SequenceName> {
     private static final Comparator<SequenceName> ORDER =
             Comparator.comparing(SequenceName::name).thenComparing(SequenceName::schema);
 
-    /** The order in which people list them. */
+    /** The order for display: by schema, then by name. */
     public static final Comparator<SequenceName> BY_SCHEMA =
             Comparator.comparing(SequenceName::schema).thenComparing(SequenceName::name);
 

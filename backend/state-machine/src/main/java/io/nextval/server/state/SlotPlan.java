@@ -46,7 +46,7 @@ public final class SlotPlan {
         return moves;
     }
 
-    /** The same as at bootstrap, so that a new cluster has nothing to move. */
+    /** The same split as at bootstrap, so that a new cluster has nothing to move. */
     private static int share(int group, int groups) {
         return group * Slots.COUNT / groups - (group - 1) * Slots.COUNT / groups;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Runs of slots: from a set, and checked. Stateless. */
+/** Builds and validates runs of consecutive slots. Stateless. */
 public final class SlotRuns {
     private SlotRuns() {}
 

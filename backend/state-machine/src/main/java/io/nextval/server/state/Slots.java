@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * The slot of a sequence: FNV-1a (64 bits) over the UTF-8 of the schema, a zero byte and the UTF-8
  * of the name, then the finalizer of MurmurHash3 (FNV's low bits alone are weak), then the low 12
- * bits. It decides where a sequence lives, so it can never change. Stateless; any thread.
+ * bits. It decides where a sequence lives, so it can never change. Stateless.
  */
 public final class Slots {
-    /** How many slots there are, always. */
+    /** The number of slots, which never changes. */
     public static final int COUNT = 4096;
 
     private static final long FNV_OFFSET = 0xCBF2_9CE4_8422_2325L;

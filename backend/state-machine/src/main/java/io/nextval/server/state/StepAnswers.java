@@ -10,8 +10,8 @@ import io.nextval.wire.codec.ByteWriter;
 import java.nio.ByteBuffer;
 
 /**
- * The answer to a step of a task in bytes, as the group's leader sends it to the node that works on
- * the task. Such answers are never recorded. Stateless; any thread.
+ * Encodes the answer to a step of a task, which the group's leader sends to the coordinator. These
+ * answers are never recorded. Stateless.
  */
 public final class StepAnswers {
     private static final int RECORDABLE = 0;
@@ -46,9 +46,9 @@ public final class StepAnswers {
     }
 
     /**
-     * The answer that was encoded.
+     * Decodes an answer.
      *
-     * @throws CommandFormatException if the bytes are none
+     * @throws CommandFormatException if the bytes are malformed
      */
     public static Answer decode(byte[] bytes) {
         ByteReader in =

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 public final class TaskCommands {
     private TaskCommands() {}
 
-    /** What each group that takes part is asked to prepare, by its number. */
+    /** The prepare command for each participating group, by group number. */
     public static Map<Integer, Command> prepareCommands(TaskInfo task, List<SlotRun> slots) {
         if (task.task() instanceof Task.CreateSequences create) {
             return createSteps(task.id(), create, slots);
@@ -53,7 +53,7 @@ public final class TaskCommands {
         return commands;
     }
 
-    /** The group that owns the sequence's slot; none before the slots were given away. */
+    /** The group that owns the sequence's slot; empty before the slots are assigned. */
     private static List<Integer> owners(Target sequence, List<SlotRun> slots) {
         int group = Slots.owner(slots, Slots.of(sequence.schema(), sequence.name()));
         return group < 0 ? List.of() : List.of(group);
@@ -74,12 +74,12 @@ public final class TaskCommands {
         return commands;
     }
 
-    /** What each group is asked to do when the task is decided, by its number. */
+    /** The finish command for each group once the task is decided, by group number. */
     public static Map<Integer, Command> finishCommands(TaskInfo task, List<SlotRun> slots) {
         Map<Integer, Command> commands = prepareCommands(task, slots);
         if (task.commit() && task.task() instanceof Task.CreateSequences) {
             commands.replaceAll((group, c) -> ((CreateStepCommand) c).finished());
-            // Others may have locked what came behind the last one that is created.
+            // Other groups may have locked names that follow the last created sequence.
             for (SlotRun run : slots) {
                 commands.putIfAbsent(run.group(), new FinishTaskCommand(task.id(), false));
             }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Who may do what with an object, by PostgreSQL's rules. Immutable.
+ * The owner and grants of an object, by PostgreSQL's rules. Immutable.
  *
- * <p>An owner has every privilege until some are revoked from the owner; only then there is an
- * entry for it, which says what is left. Everybody else has what was granted to it and to PUBLIC.
+ * <p>The owner has every privilege by default. It has a grant entry only after a REVOKE, and that
+ * entry lists its remaining privileges. Other users have what was granted to them and to PUBLIC.
  *
- * @param owner a user's id, 0 for nobody
- * @param grants by user, each once
+ * @param owner a user id, or 0 if there is no owner
+ * @param grants sorted by user, at most one for each
  */
 public record Access(long owner, List<Grant> grants) {
-    /** The access to what was created by somebody who did not log in. */
+    /** No owner and no grants, as for an object that an unauthenticated caller created. */
     public static final Access NOBODYS = new Access(0, List.of());
 
     public static Access ownedBy(long owner) {
@@ -45,9 +45,9 @@ public record Access(long owner, List<Grant> grants) {
     }
 
     /**
-     * With privileges granted or revoked, null if that makes more grants than an object may have.
+     * Applies a GRANT or REVOKE. Returns null if the object would have too many grants.
      *
-     * @param all what there is to grant on such an object
+     * @param all all privileges that exist for this kind of object
      */
     public @Nullable Access changed(boolean revoke, int privileges, List<Long> users, int all) {
         TreeMap<Long, Integer> byUser = byUser();
@@ -69,7 +69,7 @@ public record Access(long owner, List<Grant> grants) {
         return changed(change.revoke(), change.privileges(), change.userIds(), all);
     }
 
-    /** With another owner, who gets what the old one had in addition to what was granted to it. */
+    /** Changes the owner. The new owner gets the old owner's privileges and keeps its own. */
     public Access givenTo(long user, int all) {
         if (user == owner) {
             return this;

@@ -16,7 +16,7 @@ public final class AccessRefusals {
     private AccessRefusals() {}
 
     /**
-     * For somebody without a privilege that is needed.
+     * For a caller that lacks a required privilege.
      *
      * @param what as in {@code sequence orders}, {@code schema app}
      */
@@ -25,7 +25,7 @@ public final class AccessRefusals {
     }
 
     /**
-     * For somebody who asks for what only owners may do.
+     * For an operation that only the owner may run.
      *
      * @param what as in {@code sequence orders}, {@code schema app}
      */
@@ -33,7 +33,7 @@ public final class AccessRefusals {
         return rejected(SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of " + what, "", "");
     }
 
-    /** For an owner who is no superuser and wants to give the sequence away. */
+    /** For an owner that tries to transfer ownership without being a superuser. */
     public static Answer canNotGive(String sequence) {
         return rejected(
                 SqlState.INSUFFICIENT_PRIVILEGE,
@@ -42,15 +42,13 @@ public final class AccessRefusals {
                 "");
     }
 
-    /** For somebody who is not the owner, but has privileges: nothing happens, with a warning. */
+    /** The warning for a GRANT or REVOKE by a caller that has privileges but is not the owner. */
     public static Answer nothingToGrant(String object, boolean revoke) {
         return new Answer.Done(List.of(passedOver('"' + object + '"', revoke)));
     }
 
     /**
-     * For a grant that would be one too many.
-     *
-     * <p>Tells an owner of some of the named objects of another one, on which nothing happens.
+     * The warning that a GRANT or REVOKE skipped an object that the caller does not own.
      *
      * @param what as in {@code "orders"}, with its quotes
      */
@@ -83,9 +81,9 @@ public final class AccessRefusals {
     }
 
     /**
-     * For a grant that would be one too many.
+     * For a grant that would exceed a limit.
      *
-     * @param limit which one, as of {@link #grantsOfObject} or {@link #grantsOfGroup}
+     * @param limit the message, from {@link #grantsOfObject} or {@link #grantsOfGroup}
      */
     public static Answer limitOfGrants(String limit) {
         return rejected(
@@ -95,7 +93,7 @@ public final class AccessRefusals {
                 "Revoke those that are not needed, or grant to PUBLIC.");
     }
 
-    /** For a user that was dropped while it is logged in. */
+    /** For a user that was dropped while logged in. */
     public static Answer unknownCaller(long id) {
         return rejected(
                 SqlState.INVALID_AUTHORIZATION, "role with id " + id + " does not exist", "", "");
@@ -142,7 +140,7 @@ public final class AccessRefusals {
                 "");
     }
 
-    /** For somebody who is no superuser and wants to change which nodes there are, or the like. */
+    /** For a caller that tries to alter the cluster without being a superuser. */
     public static Answer deniedCluster() {
         return rejected(
                 SqlState.INSUFFICIENT_PRIVILEGE,

@@ -4,13 +4,13 @@ import io.nextval.server.command.AsUserCommand;
 import io.nextval.server.command.NumberForCommand;
 
 /**
- * Who asks for a command.
+ * The user on whose behalf a command runs.
  *
- * @param id a user's id, 0 for somebody who did not log in; it owns what is created
- * @param unchecked whether it may do everything
+ * @param id the user id, or 0 if unauthenticated; becomes the owner of new objects
+ * @param unchecked whether the caller bypasses all privilege checks
  */
 public record Caller(long id, boolean unchecked) {
-    /** Somebody who did not log in, where nobody has to; or the cluster itself. */
+    /** An unauthenticated caller in a cluster that requires no login, or the cluster itself. */
     public static final Caller ANYBODY = new Caller(0, true);
 
     public static Caller of(AsUserCommand as) {
@@ -26,7 +26,7 @@ public record Caller(long id, boolean unchecked) {
         return unchecked || access.allows(id, anyOf);
     }
 
-    /** Whether the caller may do what only the object's owner may. */
+    /** Whether the caller has the rights of the object's owner. */
     public boolean owns(Access access) {
         return unchecked || (id != 0 && id == access.owner());
     }

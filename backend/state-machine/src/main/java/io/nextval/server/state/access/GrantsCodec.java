@@ -25,7 +25,7 @@ public final class GrantsCodec {
     /**
      * Reads what {@link #write} wrote.
      *
-     * @param all what there is to grant on such an object
+     * @param all all privileges that exist for this kind of object
      */
     public static Access read(ByteReader in, int all) {
         long owner = in.readUpTo(Privileges.USER_ID_MAX, "owner");
@@ -42,7 +42,7 @@ public final class GrantsCodec {
             boolean own = user != 0 && user == owner;
             in.require(
                     (privileges & ~all) == 0 && privileges != (own ? all : 0),
-                    "privileges " + privileges + " that are never kept,");
+                    "invalid or redundant privileges " + privileges);
             grants[i] = new Grant(user, privileges);
             before = user;
         }

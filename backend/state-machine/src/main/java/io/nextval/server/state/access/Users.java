@@ -25,13 +25,13 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * The catalog's users. Ids count from 1 and are never used again. Changed by the applying thread
- * only; {@link #list}, {@link #byId} and {@link #byName} are for any thread.
+ * The catalog's users. Ids start at 1 and are never reused. Changed by the applying thread only;
+ * {@link #list}, {@link #byId} and {@link #byName} are thread-safe.
  */
 public final class Users {
     private static final String NONE = "";
 
-    /** Each user counts with the longest name and verifier, so that ALTER USER never needs room. */
+    /** Assumes the longest name and verifier, so that ALTER USER never needs more memory. */
     private static final int USER_BYTES =
             HeapBytes.NAMED_ENTRY
                     + 2 * CommandLimits.NAME_BYTES_MAX
@@ -70,7 +70,7 @@ public final class Users {
         return Answers.DONE;
     }
 
-    /** True for names that stand for something else, and those that are kept for the system. */
+    /** Whether the name is a keyword or reserved for the system. */
     static boolean reserved(String name) {
         return name.startsWith("pg_") || name.equals("public") || name.equals("none");
     }
@@ -84,8 +84,8 @@ public final class Users {
         if (!denied.isEmpty()) {
             return AccessRefusals.deniedRole("alter", denied);
         }
-        Boolean said = command.superuser();
-        boolean superuser = said == null ? user.superuser() : said;
+        Boolean requested = command.superuser();
+        boolean superuser = requested == null ? user.superuser() : requested;
         if (user.superuser() && !superuser && isLastSuperuser(List.of(user))) {
             return AccessRefusals.lastSuperuser(user.name(), "lose the SUPERUSER attribute");
         }
@@ -100,9 +100,7 @@ public final class Users {
         return Answers.DONE;
     }
 
-    /**
-     * Says why somebody who is no superuser may not alter the user; empty if nothing is in the way.
-     */
+    /** Why an ordinary user may not make this change; empty if it is allowed. */
     private static String whyNotAlter(UserInfo user, AlterUserCommand command, Caller caller) {
         if (user.superuser()) {
             return "Only roles with the SUPERUSER attribute may alter roles with the SUPERUSER"
@@ -116,7 +114,7 @@ public final class Users {
         return NONE;
     }
 
-    /** Makes all of these users members of pg_monitor, or ends that; on an error, none. */
+    /** Grants or revokes pg_monitor for all of these users, or on an error for none. */
     public Answer setMonitor(List<String> names, boolean member, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedRole(
@@ -136,7 +134,7 @@ public final class Users {
         return Answers.DONE;
     }
 
-    /** Whether no superuser would be left without these. */
+    /** Whether removing these users would leave no superuser. */
     private boolean isLastSuperuser(Collection<UserInfo> without) {
         return byName.values().stream()
                 .noneMatch(user -> user.superuser() && !without.contains(user));
@@ -192,7 +190,7 @@ public final class Users {
         return dependents.subList(0, Math.min(dependents.size(), StateLimits.DEPENDENTS_NAMED_MAX));
     }
 
-    /** Puts a user into its place; {@link #publish} makes it seen. */
+    /** Adds or replaces a user. Other threads see it after {@link #publish}. */
     void put(UserInfo user) {
         byName.put(user.name(), user);
         byId.put(user.id(), user);
@@ -203,22 +201,22 @@ public final class Users {
         listById = List.copyOf(byId.values());
     }
 
-    /** What the users count in {@link HeapBytes}. */
+    /** The size of the users, by {@link HeapBytes}. */
     public long heapBytes() {
         return (long) byName.size() * USER_BYTES;
     }
 
-    /** All users, by name. Any thread. */
+    /** All users, by name. Thread-safe. */
     public List<UserInfo> list() {
         return list;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public @Nullable UserInfo byId(long id) {
         return find(listById, user -> Long.compare(user.id(), id));
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public @Nullable UserInfo byName(String name) {
         return find(list, user -> user.name().compareTo(name));
     }

@@ -51,7 +51,7 @@ public final class UsersCodec {
                     "user \"" + name + "\" is out of order");
             in.require(
                     id != 0 && ids.add(id) && !Users.reserved(name),
-                    "user \"" + name + "\" is not one that can be created,");
+                    "user \"" + name + "\" has a reserved name or an invalid id");
             boolean monitor = version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("monitor");
             users.put(new UserInfo(id, name, superuser, verifier, monitor));
             before = name;

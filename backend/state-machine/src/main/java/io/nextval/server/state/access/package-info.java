@@ -4,7 +4,7 @@
  * <p>A check takes a {@link Caller} and the {@link Access} of a sequence or schema (its owner and
  * grants), and either passes or gives one of the {@link AccessRefusals}. {@link Users} exists only
  * in the catalog group; other groups know users by id. Ids are never reused, so a leftover grant
- * gives nobody access. Password verifiers are part of the state and its snapshots, and must never
+ * gives no user access. Password verifiers are part of the state and its snapshots, and must never
  * reach a message or a log line.
  *
  * <p><b>Where checks happen.</b> The group that owns a sequence stores its owner and grants, and

@@ -10,21 +10,20 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 
 /**
- * What the accounts of all sequences of a group have in common: who asks for the command that is
- * applied now, how much room they take, and which of their pages are unpacked. The applying thread
- * only.
+ * State that the accounts of all sequences in a group share: the caller of the current command,
+ * their total size, and the cache of unpacked pages. The applying thread only.
  */
 public final class AccountBook {
-    /** So many pages stay unpacked; beyond it those that are in use are unpacked again. */
+    /** The capacity of the cache of unpacked pages. Evicted pages are packed. */
     private static final int UNPACKED_MAX = 128;
 
-    /** Unpacked pages may take so much heap, or half the budget's side bytes if that is more. */
+    /** The heap limit for unpacked pages, unless half the budget's side bytes is more. */
     private static final long UNPACKED_BYTES_MIN = 4 << 20;
 
-    /** Unpacked pages are weighed again after accounts have grown by so much. */
+    /** The unpacked pages are measured again after accounts have grown by this many bytes. */
     private static final long WEIGH_AFTER_BYTES = 64 << 10;
 
-    /** The pages that are unpacked, and some that are not any more, by when they were looked at. */
+    /** The unpacked pages in second-chance eviction order. May contain replaced pages. */
     private final ArrayDeque<AccountPage> unpacked = new ArrayDeque<>();
 
     private final int unpackedMax;
@@ -44,11 +43,11 @@ public final class AccountBook {
         this.unpackedMax = unpackedMax;
     }
 
-    /** Who asks for the next command; 0 for somebody who did not log in. */
+    /** Sets the user of the next command; 0 if unauthenticated. */
     public void askedBy(long userId) {
         user = userId;
         if (grownBytes > WEIGH_AFTER_BYTES) {
-            packHeavy(null); // between two commands, nobody is changing a page
+            packHeavy(null); // no page is being modified between two commands
         }
     }
 
@@ -65,18 +64,18 @@ public final class AccountBook {
         return wallMillis;
     }
 
-    /** What all accounts count together, see {@link StateLimits#ACCOUNT_BYTES_PER_GROUP_MAX}. */
+    /** The total size of all accounts, see {@link StateLimits#ACCOUNT_BYTES_PER_GROUP_MAX}. */
     public long bytes() {
         return bytes;
     }
 
-    /** Counts more, or less. */
+    /** Adds to the total size; {@code more} may be negative. */
     public void take(long more) {
         bytes += more;
         grownBytes += Math.max(0, more);
     }
 
-    /** Counts more open numbers, or fewer. */
+    /** Adds to the count of open numbers; {@code more} may be negative. */
     void opened(long more) {
         open += more;
     }
@@ -91,19 +90,19 @@ public final class AccountBook {
         unpackedBytesMax = Math.max(UNPACKED_BYTES_MIN, budgeted ? budget.sideBytes() / 2 : 0);
     }
 
-    /** Whether a log can have led to so many accounts: under a budget, reasons exceed the limit. */
+    /** Whether a log can have produced this size. Under a budget, reasons may exceed the limit. */
     boolean isPossible() {
         return budgeted || hasRoom(0);
     }
 
-    /** Whether there is room for so much more. */
+    /** Whether this many more bytes fit within the limit. */
     public boolean hasRoom(long more) {
         return bytes + more <= StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX;
     }
 
-    /** A page was made, or unpacked to be changed. */
+    /** Registers a page that was created or unpacked for a change, and evicts others if needed. */
     void unpacked(AccountPage page) {
-        page.used = true; // so that this one stays
+        page.used = true; // protects it from the eviction below
         unpacked.add(page);
         while (unpacked.size() > unpackedMax) {
             AccountPage oldest = unpacked.remove();
@@ -117,7 +116,7 @@ public final class AccountBook {
         packHeavy(page);
     }
 
-    /** Packs the oldest pages until the rest is light enough; long texts make a page megabytes. */
+    /** Packs the oldest pages until the rest fit the limit. Long strings make a page megabytes. */
     private void packHeavy(@Nullable AccountPage inUse) {
         grownBytes = 0;
         long weight = 0;

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What accounts count for {@link StateLimits#ACCOUNT_BYTES_PER_GROUP_MAX}: it depends on what they
- * say, and not on how well that is packed. Stateless.
+ * The size of an account for {@link StateLimits#ACCOUNT_BYTES_PER_GROUP_MAX}. It depends on the
+ * content alone, not on how well that packs. Stateless.
  */
 final class AccountBytes {
-    /** For each number, and twice for a range; its texts come on top. */
+    /** Bytes per number, excluding strings. A range counts twice. */
     static final int EACH = 16;
 
     private AccountBytes() {}

@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** Goes over accounts, unpacking one page at a time. One thread, beside the log if it likes. */
+/**
+ * Iterates over accounts, unpacking one page at a time. Used by one thread, which need not be the
+ * applying thread.
+ */
 final class AccountCursor implements Iterator<Account> {
     private final Accounts accounts;
     private final long first;
@@ -21,8 +24,8 @@ final class AccountCursor implements Iterator<Account> {
     private @Nullable Account next;
 
     /**
-     * @param first where it begins, in the order of the draws, or ends if it goes against that
-     * @param last the other end
+     * @param first the bound that comes first in the order of drawing, inclusive
+     * @param last the other bound, inclusive; the iteration starts here if {@code back} is set
      */
     AccountCursor(Accounts accounts, long first, long last, boolean openOnly, boolean back) {
         this.accounts = accounts;

@@ -9,11 +9,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Some neighbouring accounts of a sequence. Changed by the applying thread, and only while nobody
- * else has the page, see {@link #owner}; what it holds may be read on any thread.
+ * A page of consecutive accounts of one sequence. The applying thread modifies it only while it is
+ * not shared, see {@link #owner}. Other threads may read a shared page.
  */
 final class AccountPage {
-    /** Few enough to unpack them in no time, enough to have few pages. */
+    /** Small enough to unpack quickly, large enough to keep the number of pages low. */
     static final int ACCOUNTS_MAX = 512;
 
     private static final int ACCOUNTS_MIN = 8;
@@ -21,7 +21,7 @@ final class AccountPage {
     /** An {@link Account} and the reference to it. */
     private static final int OBJECT_BYTES = 76;
 
-    /** That of {@link Accounts} which may change the page; all others copy it. */
+    /** The token of the {@link Accounts} that may modify this page; any other must copy it. */
     final Object owner;
 
     private int count;
@@ -29,22 +29,22 @@ final class AccountPage {
     /** How many of its numbers are open. */
     private int open;
 
-    /** What all count together for the limit of the group. */
+    /** The total size of the accounts, for the group's limit. */
     private int bytes;
 
     private long first;
     private long last;
 
     /**
-     * Either the accounts, the first {@link #count} of which count, or the bytes that they are
-     * packed into. One takes the place of the other, whoever reads; neither changes what is said.
+     * Either an {@code Account[]} with {@link #count} valid elements, or the packed bytes. The form
+     * may switch while another thread reads the page; the content stays the same.
      */
     private volatile Object form;
 
-    /** Whether it was unpacked or changed since the book looked at it. */
+    /** Whether the page was unpacked or changed since the last eviction scan. */
     boolean used = true;
 
-    /** Whether another page is in its place now. */
+    /** Whether the page was replaced or removed, so that the cache need not pack it. */
     boolean replaced;
 
     AccountPage(Object owner) {
@@ -55,7 +55,7 @@ final class AccountPage {
     /**
      * A page of these accounts.
      *
-     * @param form they themselves, or the bytes that they are packed into
+     * @param form the same array, or its packed bytes
      */
     AccountPage(Object owner, Account[] accounts, Object form) {
         this.owner = owner;
@@ -69,7 +69,7 @@ final class AccountPage {
         }
     }
 
-    /** The same for another owner, unpacked. */
+    /** An unpacked copy for another owner. */
     AccountPage copy(Object to) {
         AccountPage copy = new AccountPage(to);
         copy.form = form instanceof byte[] ? accounts() : Arrays.copyOf(accounts(), count);
@@ -113,7 +113,7 @@ final class AccountPage {
         return form instanceof byte[];
     }
 
-    /** The accounts, not to be changed; there may be more room behind them. */
+    /** The accounts, in the first {@link #count} elements. The caller must not modify the array. */
     Account[] accounts() {
         Object now = form;
         return now instanceof byte[] packed ? unpacked(packed) : (Account[]) now;
@@ -124,7 +124,7 @@ final class AccountPage {
         return PackedAccounts.unpack(in, ACCOUNTS_MAX);
     }
 
-    /** The accounts as a snapshot has them. */
+    /** The packed accounts, as stored in a snapshot. */
     byte[] bytesInSnapshot() {
         Object now = form;
         return now instanceof byte[] packed ? packed : PackedAccounts.pack((Account[]) now, count);
@@ -134,12 +134,12 @@ final class AccountPage {
         form = bytesInSnapshot();
     }
 
-    /** For the owner, who may change the page then. */
+    /** Unpacks the page so that its owner can modify it. */
     void unpack() {
         form = accounts();
     }
 
-    /** Puts an account before the one at this index, or at the end; the page is not full. */
+    /** Inserts an account at this index. The page must be unpacked and not full. */
     void insert(int index, Account account) {
         Account[] now = (Account[]) form;
         if (count == now.length) {
@@ -151,7 +151,7 @@ final class AccountPage {
         place(now, index, account);
     }
 
-    /** Puts an account in the place of another. */
+    /** Replaces the account at this index. */
     void set(int index, Account account) {
         Account[] now = (Account[]) form;
         open -= now[index].open() ? 1 : 0;

@@ -19,18 +19,18 @@ import java.util.stream.Stream;
 
 /**
  * The accounts of one sequence, in the order in which its numbers were drawn. The applying thread
- * only, but whoever has a {@link #copy} may read what was copied on any thread.
+ * only; after {@link #copy}, other threads may read the original.
  *
- * <p>A sequence that keeps accounts never goes back, so the order of the draws is that of the
- * numbers, upwards or downwards. So the numbers are found by halves, and once all up to a number
- * have ended, no draw opens one before it: {@link #settled} only moves on. Only a restore adds
- * accounts in between.
+ * <p>A sequence with accounts never goes back, so the accounts are sorted by number, ascending or
+ * descending, and are found by binary search. Once all numbers up to some number have ended, no
+ * draw opens an earlier one, so {@link #settled} only moves forward. Only a restore inserts
+ * accounts between others.
  */
 public final class Accounts implements AccountList {
-    /** What came of the wish to settle a number or to make it void. */
+    /** The result of a request to settle or void a number. */
     public enum Ending {
         ENDED,
-        /** It was said before, in the same words. */
+        /** The number has already ended in the same way, with the same reason. */
         SAID_BEFORE,
         CONTRADICTED,
         /** It is in a skipped range, which would be split. */
@@ -39,14 +39,14 @@ public final class Accounts implements AccountList {
         FORGOTTEN
     }
 
-    /** How many names of users the restored accounts of one sequence may have. */
+    /** The limit on distinct user names in the restored accounts of one sequence. */
     public static final int RESTORED_USERS_MAX = 100_000;
 
     private final boolean downwards;
     private @Nullable AccountPage[] pages = {};
     private int pageCount;
 
-    /** The pages with this owner are nobody else's. */
+    /** Marks the pages that this object does not share, and may modify in place. */
     private final Object owner = new Object();
 
     /** The first page with an open number; {@link #pageCount} if there is none. */
@@ -55,7 +55,7 @@ public final class Accounts implements AccountList {
     /** The last number whose account was forgotten, null if none was. */
     private @Nullable Long forgotten;
 
-    /** Never changed in place; the id of a name is minus one minus its index. */
+    /** Copy-on-write. The name at index {@code i} has the id {@code -1 - i}. */
     private List<String> restoredUsers = List.of();
 
     private long count;
@@ -69,13 +69,13 @@ public final class Accounts implements AccountList {
     private boolean orderInDoubt;
 
     /**
-     * @param downwards whether the numbers fall
+     * @param downwards whether the sequence is descending
      */
     public Accounts(boolean downwards) {
         this.downwards = downwards;
     }
 
-    /** The same accounts; from now on only the copy may change. */
+    /** A copy that shares the pages. From now on only the copy may change. */
     public Accounts copy() {
         Accounts copy = new Accounts(downwards);
         copy.pages = Arrays.copyOf(pages, pageCount);
@@ -206,7 +206,7 @@ public final class Accounts implements AccountList {
         return AccountBytes.of(account) + (account.open() ? HeapBytes.PREPAID_REASON : 0L);
     }
 
-    /** What the accounts of numbers that are about to be drawn will count for the limit. */
+    /** The size of the accounts that a draw would open, for the group's limit. */
     public static long bytesOf(long drawn, @Nullable String key) {
         return Math.multiplyExact(drawn, AccountBytes.EACH + AccountBytes.of(key));
     }
@@ -252,7 +252,7 @@ public final class Accounts implements AccountList {
         return page;
     }
 
-    /** The page, unpacked, to be changed. */
+    /** Returns the page unpacked and modifiable, copying it first if it is shared. */
     private AccountPage own(int index, AccountBook book) {
         AccountPage page = page(index);
         if (page.owner != owner) {
@@ -273,16 +273,16 @@ public final class Accounts implements AccountList {
         return downwards ? a > b : a < b;
     }
 
-    /** Whether this number can still be drawn, being behind all that were. */
+    /** Whether this number comes after all that were drawn or skipped. */
     public boolean isNew(long number) {
         Long last = last();
         return last == null || before(last, number);
     }
 
     /**
-     * Whether a sequence that is put at a value gives new numbers only.
+     * Whether a sequence at this position issues only numbers that have no account.
      *
-     * @param called whether the value counts as handed out, so that the next one follows it
+     * @param called whether the value counts as issued, so that the next one follows it
      */
     public boolean goOn(long value, boolean called) {
         Long last = last();
@@ -310,7 +310,9 @@ public final class Accounts implements AccountList {
         return true;
     }
 
-    /** The furthest number that has or had an account, in whatever order they are. There is one. */
+    /**
+     * The furthest number that has or had an account, even if they are unsorted. One must exist.
+     */
     public long furthest() {
         long furthest = Objects.requireNonNull(forgotten != null ? forgotten : last());
         for (Account account : stored()) {
@@ -330,7 +332,7 @@ public final class Accounts implements AccountList {
                         false);
     }
 
-    /** The page in which the number is if it is anywhere; -1 if it comes before all. */
+    /** The index of the page that would contain the number; -1 if it precedes all pages. */
     int pageOf(long number) {
         int low = 0;
         int high = pageCount - 1;
@@ -372,7 +374,7 @@ public final class Accounts implements AccountList {
         return before(found.last(), number) ? null : found;
     }
 
-    /** The same, for a caller that looks at many neighbours: the page stays unpacked. */
+    /** The same, but leaves the page unpacked, for a caller that looks up many adjacent numbers. */
     public @Nullable Account find(long number, AccountBook book) {
         int at = pageOf(number);
         if (at >= 0 && !before(page(at).last(), number)) {
@@ -386,7 +388,7 @@ public final class Accounts implements AccountList {
         return forgotten != null && !before(forgotten, number);
     }
 
-    /** Whether a number is one of those that an account is about, and not between two of them. */
+    /** Whether the number belongs to the account, and does not lie between two steps of a range. */
     public static boolean isOf(Account account, long number) {
         Account.Span span = account.span();
         return span == null || new Grid(account.number(), span.step()).has(number);
@@ -432,8 +434,8 @@ public final class Accounts implements AccountList {
     }
 
     /**
-     * Puts an account at its place. One number replaces the account of that number, or is cut out
-     * of its skipped range. A range must not overlap any account.
+     * Stores an account. A single number replaces the account of that number, or is cut out of its
+     * skipped range. A range must not overlap any account.
      */
     public void put(Account account, AccountBook book) {
         long number = account.number();
@@ -543,7 +545,7 @@ public final class Accounts implements AccountList {
         book.unpacked(left);
     }
 
-    /** Takes over how far a backup had forgotten, unless there are accounts up to there. */
+    /** Restores a backup's last forgotten number, unless accounts exist at or before it. */
     public void restoreForgotten(long upTo) {
         if (!isForgotten(upTo) && (pageCount == 0 || before(upTo, page(0).first()))) {
             forgotten = upTo;
@@ -556,7 +558,7 @@ public final class Accounts implements AccountList {
         return count;
     }
 
-    /** What all accounts count together for the limit of the group. */
+    /** The total size of the accounts, for the group's limit. */
     public long bytes() {
         return bytes;
     }
@@ -566,7 +568,7 @@ public final class Accounts implements AccountList {
         return bytes + open * HeapBytes.PREPAID_REASON;
     }
 
-    /** Takes all accounts out of the book; the sequence keeps them no more. */
+    /** Subtracts all accounts from the book's totals, when the sequence discards them. */
     public void close(AccountBook book) {
         book.take(-bytes);
         book.opened(-open);
@@ -586,7 +588,7 @@ public final class Accounts implements AccountList {
         return pageCount;
     }
 
-    /** A page as a snapshot has it. */
+    /** A packed page, as stored in a snapshot. */
     byte[] pageInSnapshot(int index) {
         return page(index).bytesInSnapshot();
     }

@@ -22,7 +22,7 @@ public final class AccountsCodec {
 
     private AccountsCodec() {}
 
-    /** What comes before the pages. */
+    /** Writes the header that precedes the pages. */
     public static void writeBefore(ByteWriter out, int version, Accounts accounts) {
         Long forgotten = accounts.forgotten();
         out.writeBoolean(forgotten != null);
@@ -36,7 +36,7 @@ public final class AccountsCodec {
         out.writeUnsigned(accounts.pageCount());
     }
 
-    /** One page; they come in their order. */
+    /** Writes one page. Pages must be written in order. */
     public static void writePage(ByteWriter out, Accounts accounts, int page) {
         byte[] packed = accounts.pageInSnapshot(page);
         out.writeUnsigned(packed.length);
@@ -60,10 +60,10 @@ public final class AccountsCodec {
                     PackedAccounts.unpack(
                             new ByteReader(ByteBuffer.wrap(packed), in::fail),
                             AccountPage.ACCOUNTS_MAX);
-            // There is one way to write a page. It tells texts that are no UTF-8, too.
+            // A page has one canonical encoding. This also detects invalid UTF-8.
             in.require(
                     Arrays.equals(packed, PackedAccounts.pack(page, page.length)),
-                    "accounts that nobody packs so,");
+                    "a page of accounts with a non-canonical encoding");
             if (!dated) {
                 Arrays.setAll(page, at -> page[at].undated());
                 packed = PackedAccounts.pack(page, page.length);
@@ -84,7 +84,7 @@ public final class AccountsCodec {
         accounts.addRestoredUsers(names, book);
     }
 
-    /** Their order is one of the invariants, which a damaged sequence may break. */
+    /** Does not check the order, because a damaged sequence may break that invariant. */
     private static void check(ByteReader in, Account[] page, Accounts accounts, boolean dated) {
 
         for (Account account : page) {

@@ -15,29 +15,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Some accounts as bytes, column by column, and back. Stateless; any thread.
+ * Encodes and decodes a page of accounts, column by column. Stateless.
  *
  * <pre>
  * accounts := n | first number | runs of the distance to the number before | time of the first draw
  *           | time since the draw before, of each but the first… | runs of drawers | runs of states
- *           | time from draw to end, of each that ended… | runs of enders, of those
+ *           | time from draw to end, of each that ended… | runs of their enders
  *           | runs of whether there is a key | keys… | reasons of those that have one…
  *           | (last number, step) of each skipped range…
  *           | runs of the dates of the documents, if any account has one
- * runs     := (value zigzag, how often)… until all have one
- * text     := how many bytes it begins with as the text before | n, the other bytes
+ * runs     := (value zigzag, repeat count)… until the column is complete
+ * text     := length of the prefix shared with the previous text | n, the remaining bytes
  * </pre>
  *
  * <p>The distances between times are zigzag, because a wall clock can go back. Snapshots before
  * version 9 have log times there, which are read in the same way and then discarded.
  *
- * <p>What repeats takes next to nothing in this form, and it is the same on every node, which
- * cannot be said of what a JVM's deflater makes.
+ * <p>Repeated values take almost no space. Unlike the output of a JVM's deflater, the encoding is
+ * the same on every node.
  */
 final class PackedAccounts {
     private static final byte[] NO_TEXT = {};
 
-    /** How many bytes a key and a reason may have. */
+    /** The maximum length of an idempotency key or a reason. */
     private static final int TEXT_BYTES_MAX =
             Math.max(CommandLimits.KEY_BYTES_MAX, CommandLimits.REASON_BYTES_MAX);
 
@@ -125,10 +125,10 @@ final class PackedAccounts {
         }
     }
 
-    /** Reads all that is in the reader's part; fails like the reader if it is no such thing. */
+    /** Reads the rest of the input as one page. Malformed input fails through the reader. */
     static Account[] unpack(ByteReader in, int countMax) {
         int count = in.readCount(countMax, 1, "number of accounts");
-        in.require(count > 0, "a page of no accounts");
+        in.require(count > 0, "an empty page of accounts");
         long[] numbers = new long[count];
         long first = in.readSigned("first number");
         long[] steps = runs(in, count - 1, "distance of numbers");
@@ -154,7 +154,7 @@ final class PackedAccounts {
         return accounts;
     }
 
-    /** What depends on the states. */
+    /** Reads the columns whose lengths depend on the states. */
     private static final class Rest {
         private static final State[] STATES = {
             State.OPEN, State.SETTLED, State.VOID, State.SKIPPED
@@ -250,7 +250,7 @@ final class PackedAccounts {
         while (next < count) {
             long value = in.readSigned(what);
             int times = (int) in.readUpTo(count - next, what);
-            in.require(times > 0, "a run of nothing");
+            in.require(times > 0, "an empty run");
             Arrays.fill(values, next, next + times, value);
             next += times;
         }

@@ -26,7 +26,7 @@ import java.util.List;
 
 /**
  * The catalog's part of the state: nodes, the slot map, schemas, users and tasks. Changed by the
- * applying thread only; what the accessors give is immutable and may be read by any thread.
+ * applying thread only; other threads may read the immutable lists that its parts publish.
  */
 public final class Catalog {
     /** The cluster's name in messages where PostgreSQL names a database. */
@@ -49,12 +49,12 @@ public final class Catalog {
         return users.heapBytes() + schemas.heapBytes();
     }
 
-    /** How many more bytes they may take; below 0 if they exceed the budget. */
+    /** The free capacity for users and schemas; negative if they exceed the budget. */
     private long roomBytes() {
         return dataBytesMax - dataBytes();
     }
 
-    /** Forgets what nobody can ask for any more. */
+    /** Removes expired task outcomes and leases. */
     public void forget(long nowMillis) {
         tasks.forget(nowMillis);
         schemas.droppedBlocks().forget(nowMillis);
@@ -69,8 +69,8 @@ public final class Catalog {
     }
 
     /**
-     * The caller as the catalog knows it, which is better than what the node believed that passed
-     * the command on; null for a user that was dropped.
+     * Looks the caller up in the catalog instead of trusting the proposing node, whose copy may be
+     * stale. Returns null if the user was dropped.
      */
     public @Nullable Caller caller(AsUserCommand as) {
         UserInfo user = users.byId(as.userId());
@@ -91,8 +91,8 @@ public final class Catalog {
     }
 
     /**
-     * On all of the schemas or on none. Those on which the caller has privileges without being the
-     * owner are passed over, with a warning.
+     * Applies a GRANT or REVOKE to all schemas, or on an error to none. A schema on which the
+     * caller has privileges without owning it is skipped with a warning.
      */
     public Answer grant(List<String> names, GrantChange change, Caller caller) {
         List<SchemaInfo> found = new ArrayList<>();

@@ -9,7 +9,7 @@ import io.nextval.sql.SqlState;
 
 import java.util.List;
 
-/** The refusals of commands on schemas and tasks, in PostgreSQL's words where it has them. */
+/** The refusals of commands on schemas and tasks, in PostgreSQL's wording where it has one. */
 final class CatalogRefusals {
     private CatalogRefusals() {}
 
@@ -49,7 +49,7 @@ final class CatalogRefusals {
                 "Drop schemas that are not needed.");
     }
 
-    /** The names are the first few of those in the way. */
+    /** {@code names} holds the first few of the {@code count} dependent sequences. */
     static Answer dependents(List<SchemaRef> schemas, long count, List<SequenceName> names) {
         StringBuilder detail = new StringBuilder();
         int named = Math.min(names.size(), StateLimits.DEPENDENTS_NAMED_MAX);

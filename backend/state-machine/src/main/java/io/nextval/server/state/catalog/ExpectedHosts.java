@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The hosts that were announced and from which no node has come yet. Changed by the applying thread
- * only; {@link #list} is for any thread.
+ * The announced hosts from which no node has joined yet. Changed by the applying thread only;
+ * {@link #list} is thread-safe.
  */
 public final class ExpectedHosts {
-    /** As certificates are compared: in lower case, without a dot at the end. */
+    /** Normalised as for comparison with certificates: lower case, no trailing dot. */
     private final Set<String> hosts = new LinkedHashSet<>();
 
     private volatile List<String> list = List.of();
 
-    /** Puts a host behind the others; the first gives way if there are too many. */
+    /** Appends a host, and evicts the oldest if there are too many. */
     void add(String host) {
         if (hosts.add(plain(host)) && hosts.size() > StateLimits.EXPECTED_HOSTS_MAX) {
             hosts.remove(hosts.iterator().next());
@@ -26,7 +26,7 @@ public final class ExpectedHosts {
         list = List.copyOf(hosts);
     }
 
-    /** Takes away the host of a node that is known, whose record says the same. */
+    /** Removes the host of a known node, because the node's record now names it. */
     void found(NodeRecord node) {
         if (!hosts.isEmpty() && hosts.remove(plain(host(node.raftAddress())))) {
             list = List.copyOf(hosts);

@@ -18,10 +18,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Whether a GRANT or REVOKE on several sequences is carried out, and what its client is told, as
- * {@link Verdict}. PostgreSQL looks up all names first; then it goes through the sequences, warns
- * of those whose privileges the user may not change, and gives up at one on which the user has no
- * privilege at all.
+ * Computes the {@link Verdict} on a GRANT or REVOKE on several sequences, in PostgreSQL's order.
+ * PostgreSQL first looks up all names. Then it goes through the sequences, warns about those whose
+ * privileges the user may not change, and fails at the first on which the user has no privilege.
  */
 final class GrantVerdict {
     private GrantVerdict() {}
@@ -94,7 +93,7 @@ final class GrantVerdict {
         return new Verdict(false, answer);
     }
 
-    /** Limits come last: they are not PostgreSQL's. */
+    /** Limits are checked last, because PostgreSQL does not have them. */
     private static Verdict verdict(List<Finding> findings, List<NoticeText> warnings) {
         for (Finding finding : findings) {
             if (!finding.limit().isEmpty()) {

@@ -6,7 +6,7 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.sql.Identifier;
 import io.nextval.sql.SqlState;
 
-/** The refusals of commands on nodes, each with the way out for who operates them. */
+/** The refusals of commands on nodes, with hints that tell the operator what to do. */
 final class NodeRefusals {
 
     private NodeRefusals() {}

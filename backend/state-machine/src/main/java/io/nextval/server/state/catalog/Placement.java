@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * Which groups exist, which of them owns each slot, and where the operator wants them. Changed by
- * the applying thread only; any thread may call the accessors.
+ * the applying thread only; the accessors are thread-safe.
  *
  * <p>A group is never deleted. One that has lost all its slots still answers the retries of its
  * clients, and gets slots again when the cluster grows.
@@ -164,8 +164,8 @@ public final class Placement implements PlacementInfo {
     }
 
     /**
-     * Replaces the groups and the slot map of a state that is taken out of its log to begin another
-     * cluster, in which all these groups exist from the start.
+     * Replaces the groups and the slot map during an offline recovery. The new cluster has all
+     * these groups from its bootstrap.
      */
     public void recover(int existing, List<SlotRun> map) {
         groups = existing;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The catalog's schemas. Public is always there, as number 0; ids count from 1 and are never used
- * again. Changed by the applying thread only; {@link #list} is for any thread.
+ * The catalog's schemas. The schema {@code public} always exists, with id 0; other ids start at 1
+ * and are never reused. Changed by the applying thread only; {@link #list} is thread-safe.
  */
 public final class Schemas {
     static final String PUBLIC = "public";
@@ -51,7 +51,7 @@ public final class Schemas {
         return Answers.DONE;
     }
 
-    /** True for the names of the system's own schemas and those that are kept for them. */
+    /** Whether the name is reserved for system schemas. */
     static boolean reserved(String name) {
         return name.startsWith("pg_")
                 || name.equals("information_schema")
@@ -79,7 +79,7 @@ public final class Schemas {
         publish();
     }
 
-    /** Blocks of sequences that were in dropped schemas, by the schema's name. */
+    /** The leases of sequences in dropped schemas, by schema name. */
     DroppedBlocks<String> droppedBlocks() {
         return droppedBlocks;
     }
@@ -105,12 +105,12 @@ public final class Schemas {
         }
     }
 
-    /** What the schemas count in {@link HeapBytes}; public, which every group has, is free. */
+    /** The size of the schemas, by {@link HeapBytes}. Every group has public, so it is free. */
     long heapBytes() {
         return heapBytes + droppedBlocks.heapBytes();
     }
 
-    /** By name. Any thread. */
+    /** By name. Thread-safe. */
     public List<SchemaInfo> list() {
         return list;
     }

@@ -5,7 +5,7 @@ import io.nextval.server.command.Task;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
 
-/** Roughly the memory of what the catalog keeps of tasks, from its content alone. Stateless. */
+/** Estimates the memory of a task or its outcome, from the content alone. Stateless. */
 final class TaskBytes {
     private static final int OBJECT_BYTES = 64;
 

@@ -26,27 +26,27 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The tasks of the catalog: those that are open, one of which has its turn, and the outcomes of
- * those that are done. Changed by the applying thread only; {@link #current} is for any thread.
+ * The catalog's queue of open tasks, of which the first is running, and the outcomes of completed
+ * tasks. Changed by the applying thread only; {@link #current} is thread-safe.
  *
- * <p>A task goes through three entries of the catalog's log. Its turn begins with the one that
- * starts it, or that ends the one before it. {@link #decide} says once and for all whether it is
- * carried out. {@link #complete} ends it, and only now its client is answered. Each of them is
- * ignored unless it is the one that the task waits for, so any of them may come again.
+ * <p>A task goes through three entries of the catalog's log. It starts with the entry that queues
+ * it, or with the one that completes its predecessor. {@link #decide} commits or aborts it,
+ * irrevocably. {@link #complete} ends it, and only then is its client answered. A decision or
+ * completion is ignored unless the task is waiting for it, so both may be repeated.
  */
 public final class TaskQueue {
-    /** A task that is done, as long as its client may ask for it. */
+    /** The result of a completed task, kept while its client may ask for it. */
     public record Outcome(Answer answer, long doneAtMillis) {}
 
     /**
-     * A task under way.
+     * An open task.
      *
-     * @param userId who must own what it is about, 0 if nobody needs to
-     * @param settled whether its client will not ask for the outcome
+     * @param userId the user who must own the affected objects; 0 for no check
+     * @param settled whether the client will no longer ask for the outcome
      */
     record Open(Task task, long userId, boolean settled) {}
 
-    /** The id of no schema. */
+    /** An id that no schema has. */
     private static final long NO_SCHEMA = -1;
 
     private final Schemas schemas;
@@ -55,14 +55,14 @@ public final class TaskQueue {
     private final TreeMap<Long, Outcome> outcomes = new TreeMap<>();
     private long lastId;
 
-    /** Roughly what open tasks and outcomes take. */
+    /** The estimated memory of open tasks and outcomes. */
     private long bytes;
 
     private long bytesMax = StateLimits.TASK_BYTES_MAX;
 
     private volatile @Nullable TaskInfo current;
 
-    /** What the client of the current task will be told, once it is decided. */
+    /** The answer for the client of the current task; null until the task is decided. */
     private @Nullable Answer decision;
 
     private volatile boolean hadCreations;
@@ -76,12 +76,12 @@ public final class TaskQueue {
         bytesMax = limit;
     }
 
-    /** Roughly what open tasks and outcomes take. */
+    /** The estimated memory of open tasks and outcomes. */
     public long bytes() {
         return bytes;
     }
 
-    /** Queues a task whose outcome goes with its ticket. */
+    /** Queues a task. Its outcome is kept until the client acknowledges the request. */
     public Answer begin(Task task, Caller caller, long nowMillis) {
         if (bytes >= bytesMax
                 || open.size() >= StateLimits.OPEN_TASKS_MAX
@@ -105,7 +105,7 @@ public final class TaskQueue {
         return new Answer.Started(lastId);
     }
 
-    /** Forgets what the client of these answers will not ask for any more. */
+    /** Discards the outcomes of tasks whose requests the client has acknowledged. */
     public void settle(AnswerWindow answers, long answeredBelow) {
         for (int i = 0; i < answers.size() && answers.callAt(i) < answeredBelow; i++) {
             if (answers.answerAt(i) instanceof Answer.Started started) {
@@ -130,7 +130,7 @@ public final class TaskQueue {
         }
     }
 
-    /** Gives the first open task its turn, and ends those that need no group. */
+    /** Starts the first open task. Tasks that need no sequencer group end at once. */
     private void beginNext(long nowMillis) {
         while (current == null && !open.isEmpty()) {
             long id = open.firstKey();
@@ -163,7 +163,7 @@ public final class TaskQueue {
         }
     }
 
-    /** How many come before the first one whose schema does not exist any more. */
+    /** Counts the sequences before the first one whose schema no longer exists. */
     private int inSchemas(Task.CreateSequences create) {
         int count = 0;
         for (NewSequence sequence : create.sequences()) {
@@ -176,7 +176,7 @@ public final class TaskQueue {
         return count;
     }
 
-    /** Leaves so many sequences to be created, unless that is none. */
+    /** Truncates a creation task to its first {@code count} sequences, unless that is 0. */
     private void shorten(long id, int count) {
         Open whole = open.get(id);
         if (whole != null
@@ -204,7 +204,7 @@ public final class TaskQueue {
         return null;
     }
 
-    /** Finds the schemas that exist; returns the outcome if there is one already. */
+    /** Finds the schemas that exist; returns the outcome if it is already known. */
     private @Nullable Answer resolve(
             Task.DropSchemas drop, long userId, List<SchemaRef> existing, long nowMillis) {
         Set<SchemaRef> found = new LinkedHashSet<>();
@@ -231,7 +231,7 @@ public final class TaskQueue {
                 : null;
     }
 
-    /** Until when drivers may have blocks of what was in schemas of these names. */
+    /** When the last lease expires in dropped schemas with the names that the task lists. */
     private long droppedBlocksUntil(Task task) {
         long until = 0;
         for (String schema : task.namedSchemas()) {
@@ -240,7 +240,7 @@ public final class TaskQueue {
         return until;
     }
 
-    /** The answer is held back while drivers may have reserved values of what is dropped. */
+    /** Decides the current task. Its answer is held until the affected leases have expired. */
     public Answer decide(long id, List<Finding> findings, long nowMillis) {
         TaskInfo task = current;
         if (task != null && task.id() == id && !task.decided()) {
@@ -318,7 +318,7 @@ public final class TaskQueue {
         return open.containsKey(id) ? null : CatalogRefusals.unknownTask(id);
     }
 
-    /** True if the task whose turn it is will drop the schema, or found that it does not exist. */
+    /** Whether the current task is a DROP SCHEMA that names this schema, existing or not. */
     boolean concerns(String schema) {
         TaskInfo task = current;
         return task != null
@@ -326,14 +326,14 @@ public final class TaskQueue {
                 && drop.schemas().contains(schema);
     }
 
-    /** The task whose turn it is. Any thread. */
+    /** The running task, or null. Thread-safe. */
     public @Nullable TaskInfo current() {
         return current;
     }
 
     /**
-     * Whether there was a {@link Task.CreateSequences} for which somebody may still ask. Any
-     * thread.
+     * Whether this queue has held a {@link Task.CreateSequences} or its outcome, which a client may
+     * still ask for. Thread-safe.
      */
     public boolean hadCreations() {
         return hadCreations;
@@ -366,14 +366,14 @@ public final class TaskQueue {
     }
 
     void putOutcome(long id, Outcome outcome) {
-        Answer told =
+        Answer unwrapped =
                 outcome.answer() instanceof Answer.Held held ? held.answer() : outcome.answer();
-        hadCreations |= told instanceof Answer.Created;
+        hadCreations |= unwrapped instanceof Answer.Created;
         outcomes.put(id, outcome);
         bytes += TaskBytes.of(outcome.answer());
     }
 
-    /** The first open task has its turn; an answer says that it is decided. */
+    /** Makes the first open task current. A non-null answer marks it as decided. */
     void setCurrent(List<SchemaRef> dropped, boolean commit, @Nullable Answer answer) {
         long id = open.firstKey();
         Open first = open.firstEntry().getValue();

@@ -16,7 +16,7 @@ import java.util.List;
 
 /** The tasks of a snapshot, see {@link SnapshotFormat}. Stateless. */
 final class TaskQueueCodec {
-    /** Where versions 5 and 6 have the number of a task of a kind that is not there. */
+    /** The value of an unused field that remains from snapshot versions 5 and 6. */
     private static final int NONE = 0;
 
     private static final int UNDECIDED = 0;
@@ -58,7 +58,9 @@ final class TaskQueueCodec {
 
     static void read(ByteReader in, TaskQueue tasks, Schemas schemas) {
         tasks.setLastId(in.readUpTo(Long.MAX_VALUE, "last task id"));
-        in.require(in.readByte("last lasting task") == NONE, "a task that lasts,");
+        in.require(
+                in.readByte("unused task field") == NONE,
+                "a nonzero value in an unused task field");
         int open = in.readCount(StateLimits.OPEN_TASKS_MAX, 3, "open task count");
         long before = 0;
         for (int i = 0; i < open; i++) {
@@ -79,11 +81,12 @@ final class TaskQueueCodec {
         List<SchemaRef> dropped = TaskCodec.readSchemas(in);
         Task first = tasks.open().values().iterator().next().task();
         List<String> named = first.namedSchemas();
-        in.require(named.isEmpty() == dropped.isEmpty(), "a task with no schemas of its own,");
+        in.require(
+                named.isEmpty() == dropped.isEmpty(), "schemas that do not match the current task");
         for (SchemaRef schema : dropped) {
             in.require(
                     named.contains(schema.name()) && schema.equals(schemas.find(schema.name())),
-                    "schema \"" + schema.name() + "\" is not one that its task is about,");
+                    "schema \"" + schema.name() + "\" does not belong to the current task");
         }
         int state = in.readByte("state of a task");
         in.require(state <= COMMITTED, "state " + state + " of a task is unknown,");

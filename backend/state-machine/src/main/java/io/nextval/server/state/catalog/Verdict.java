@@ -20,15 +20,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Whether a task is carried out, and what its client is told, by PostgreSQL's rules and in its
- * words. A pure function of the task and of what was found.
+ * Whether a task commits, and the answer for its client, by PostgreSQL's rules and wording. A pure
+ * function of the task and the groups' findings.
  */
 record Verdict(boolean commit, Answer answer) {
 
     /**
      * Decides on any task.
      *
-     * @param ownSchemas those in which the user who asks may drop what others own
+     * @param ownSchemas the schemas that the caller owns, in which it may drop other users'
+     *     sequences
      */
     static Verdict of(TaskInfo task, List<Finding> findings, Predicate<String> ownSchemas) {
         if (task.task() instanceof Task.DropSchemas drop) {
@@ -113,7 +114,7 @@ record Verdict(boolean commit, Answer answer) {
         return new Verdict(count > 0, new Answer.Created(count));
     }
 
-    /** Decides on DROP SEQUENCE, given the names that the groups miss, and what others own. */
+    /** Decides on DROP SEQUENCE, given the names that are missing or belong to other users. */
     private static Verdict of(
             Task.DropSequences task, List<Finding> findings, Predicate<String> ownSchemas) {
         Set<Target> missing = new HashSet<>();
@@ -137,9 +138,7 @@ record Verdict(boolean commit, Answer answer) {
         return new Verdict(true, new Answer.Done(Answers.few(notices)));
     }
 
-    /**
-     * Decides on DROP SCHEMA of those that exist, given the sequences that the groups have in them.
-     */
+    /** Decides on DROP SCHEMA for the schemas that exist, given the sequences in them. */
     static Verdict of(Task.DropSchemas task, List<SchemaRef> schemas, List<Finding> findings) {
         long count = 0;
         List<SequenceName> names = new ArrayList<>();

@@ -4,11 +4,13 @@ import io.nextval.server.state.Answer;
 import io.nextval.server.state.NoticeText;
 
 /**
- * What a recorded answer takes of a node's memory, at most and with its place in the {@link
- * AnswerWindow}. Stateless; a function of the content alone, since it decides what is refused.
+ * An upper bound on the memory of a recorded answer, including its slot in the {@link
+ * AnswerWindow}. Stateless. It depends on the content alone, because it decides what is refused.
  */
 final class AnswerBytes {
-    /** The largest answer without texts, and twice its place in a window that was just enlarged. */
+    /**
+     * The largest answer without strings, plus the two slots that it has in a freshly grown window.
+     */
     private static final int BASE = 96;
 
     /** A string, its array and a reference to it. */

@@ -10,20 +10,17 @@ import java.util.Arrays;
 /**
  * The recorded answers of one client, ascending by call number. The applying thread only.
  *
- * <p>Two parallel arrays, used from {@code head} to {@code tail}. Calls nearly always come in order
- * and are forgotten in order, so adding is an append and forgetting moves {@code head}; a call that
- * was overtaken by others is put into its place by moving those. No hashing, so nothing depends on
- * its order, and no numbers, however chosen by a client, make it slow: at worst a few thousand
- * slots are moved.
+ * <p>Two parallel arrays, used from {@code head} to {@code tail}. Calls nearly always arrive and
+ * are acknowledged in order, so adding appends and removing advances {@code head}; a late call is
+ * inserted by shifting the later ones. There is no hashing, so nothing depends on hash order and a
+ * client cannot choose slow call numbers: at worst a few thousand slots are shifted.
  */
 public final class AnswerWindow {
     private static final long[] NO_CALLS = {};
     private static final Answer[] NO_ANSWERS = {};
     private static final int CAPACITY_MIN = 8;
 
-    /**
-     * Larger arrays shrink when they are mostly empty, so that they stay within what is counted.
-     */
+    /** Larger arrays shrink when mostly empty, to stay within the size of {@link AnswerBytes}. */
     private static final int CAPACITY_KEPT = 16;
 
     private long[] calls = NO_CALLS;
@@ -36,7 +33,7 @@ public final class AnswerWindow {
         return tail - head;
     }
 
-    /** What the answers take of a node's memory, see {@link AnswerBytes}. */
+    /** The memory of the answers, see {@link AnswerBytes}. */
     long bytes() {
         return bytes;
     }
@@ -101,7 +98,9 @@ public final class AnswerWindow {
         return dropped;
     }
 
-    /** Moves everything to the front if at least half is free there, into larger arrays if not. */
+    /**
+     * Compacts the arrays if at least half is free at the front, and otherwise reallocates them.
+     */
     private void makeRoom() {
         int size = size();
         if (head >= CAPACITY_MIN && head >= size) {

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.UUID;
 
-/** What a group remembers of one client. Belongs to {@link ClientTable}. */
+/** One client session. Owned by {@link ClientTable}. */
 public final class ClientRecord {
     final long registration;
     final UUID clientId;
@@ -14,13 +14,13 @@ public final class ClientRecord {
     /** Log time of the client's last command. */
     long lastSeenMillis;
 
-    /** All calls below are settled; only ever rises. */
+    /** The client has acknowledged all calls below this one. Never decreases. */
     public long answeredBelow = 1;
 
     /**
-     * The highest call that was refused because too many were unsettled. A refusal cannot be
-     * recorded when the records are full, yet a second entry with the same ticket must not get
-     * another answer; so every unknown call up to this one is refused from then on.
+     * The highest call that was refused because too many answers were unacknowledged. A full table
+     * cannot record that refusal, but a retry with the same request id must not get a different
+     * answer. So every unknown call up to this one is refused from then on.
      */
     long refusedUpTo;
 
@@ -36,7 +36,7 @@ public final class ClientRecord {
         this.lastSeenMillis = lastSeenMillis;
     }
 
-    /** Who registered it; 0 for nobody who logged in. */
+    /** The user who opened the session; 0 if unauthenticated. */
     public long userId() {
         return share.userId;
     }

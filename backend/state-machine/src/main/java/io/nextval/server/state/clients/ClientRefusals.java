@@ -5,7 +5,7 @@ import io.nextval.server.state.Refusals;
 import io.nextval.server.state.StateLimits;
 import io.nextval.sql.SqlState;
 
-/** What clients are refused for lack of room, or since they are done with a call. */
+/** The refusals for clients that exceed a capacity, or retry an acknowledged call. */
 public final class ClientRefusals {
     public static final Answer SETTLED =
             Refusals.rejected(

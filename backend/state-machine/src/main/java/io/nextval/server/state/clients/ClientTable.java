@@ -11,28 +11,29 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The clients of a group and the answers they may ask for again. The applying thread only.
+ * The client sessions of a group, with the answers that retries may ask for. The applying thread
+ * only.
  *
- * <p>The clients form a list in the order in which they were last seen. Log time never goes back,
- * so moving a client to the end keeps the list sorted, and those that were idle for too long are
- * always at its start: forgetting them costs what there is to forget.
+ * <p>The sessions form a linked list in order of last use. Log time never goes back, so moving a
+ * session to the end keeps the list sorted. Expired sessions are always at its start, and eviction
+ * takes time proportional to their number.
  */
 public final class ClientTable {
-    /** Its buckets become trees, so no numbers, however chosen by clients, make it slow. */
+    /** Colliding buckets become trees, so clients cannot make it slow by choosing numbers. */
     private final Map<Long, ClientRecord> byRegistration = new HashMap<>();
 
     private final Map<UUID, ClientRecord> byClientId = new HashMap<>();
 
-    /** The share of each user who has clients, by its id. */
+    /** The share of each user who has sessions, by user id. */
     private final Map<Long, UserShare> shares = new HashMap<>();
 
     private @Nullable ClientRecord oldest;
     private @Nullable ClientRecord newest;
 
-    /** How many registrations were given. */
+    /** How many sessions were ever opened. */
     private long registrations;
 
-    /** The answers in all windows, and what they take of a node's memory. */
+    /** The number of answers in all windows, and their memory. */
     private int recordedAnswers;
 
     private long answerBytes;
@@ -40,13 +41,13 @@ public final class ClientTable {
     private int clientsMax = StateLimits.CLIENTS_PER_GROUP_MAX;
     private long answerBytesMax = StateLimits.ANSWER_BYTES_PER_GROUP_MAX;
 
-    /** Lowers or raises the limits; clients and answers beyond them stay. */
+    /** Sets the limits. Existing sessions and answers stay, even if they exceed them. */
     public void setBudget(MemoryBudget budget) {
         clientsMax = budget.clientsMax();
         answerBytesMax = budget.answerBytesMax();
     }
 
-    /** Forgets every client that was not seen for longer than the retention. */
+    /** Removes every session that has been idle for longer than the retention time. */
     public void evictIdle(long nowMillis) {
         ClientRecord client = oldest;
         while (client != null
@@ -64,7 +65,10 @@ public final class ClientTable {
         }
     }
 
-    /** Gives a client of this user, 0 for nobody, a registration that only it knows. */
+    /**
+     * Opens a session with a secret number, or returns the client's existing one. The user id is 0
+     * if unauthenticated.
+     */
     public Answer register(long userId, UUID clientId, long nowMillis) {
         UUID keptId = SecretNumber.keptId(userId, clientId);
         ClientRecord known = byClientId.get(keptId);
@@ -87,7 +91,7 @@ public final class ClientTable {
         return new Answer.Registered(registration);
     }
 
-    /** The client with this registration, now seen, or null. */
+    /** Returns the session with this number and marks it as used; null if there is none. */
     public @Nullable ClientRecord find(long registration, long nowMillis) {
         ClientRecord client = byRegistration.get(registration);
         if (client != null) {
@@ -107,7 +111,8 @@ public final class ClientTable {
     }
 
     /**
-     * Whether an unknown call is refused for lack of room; see {@link ClientRecord#refusedUpTo}.
+     * Whether an unknown call is refused for lack of capacity; see {@link
+     * ClientRecord#refusedUpTo}.
      */
     public boolean refuses(ClientRecord client, long call) {
         if (client.answers.size() >= StateLimits.ANSWERS_PER_CLIENT_MAX
@@ -144,7 +149,7 @@ public final class ClientTable {
                 && byClientId.put(client.clientId, client) == null;
     }
 
-    /** The share of this user, made if there is none; to be given to one that is added. */
+    /** The user's share, created if absent. The caller must {@link #add} a session to a new one. */
     UserShare share(long userId) {
         return shares.computeIfAbsent(userId, UserShare::new);
     }
@@ -160,7 +165,7 @@ public final class ClientTable {
                 : ClientRefusals.TOO_MANY_UNANSWERED_FOR_HEAP;
     }
 
-    /** What the recorded answers of all clients take. */
+    /** The memory of all recorded answers. */
     public long answerBytes() {
         return answerBytes;
     }
@@ -177,7 +182,7 @@ public final class ClientTable {
         registrations = count;
     }
 
-    /** The one that was idle for longest; {@link ClientRecord#newer} leads on. */
+    /** The least recently used session; follow {@link ClientRecord#newer} for the others. */
     @Nullable ClientRecord oldest() {
         return oldest;
     }
@@ -204,16 +209,16 @@ public final class ClientTable {
 
     private void unlink(ClientRecord client) {
         ClientRecord before = client.older;
-        ClientRecord behind = client.newer;
+        ClientRecord after = client.newer;
         if (before == null) {
-            oldest = behind;
+            oldest = after;
         } else {
-            before.newer = behind;
+            before.newer = after;
         }
-        if (behind == null) {
+        if (after == null) {
             newest = before;
         } else {
-            behind.older = before;
+            after.older = before;
         }
     }
 }

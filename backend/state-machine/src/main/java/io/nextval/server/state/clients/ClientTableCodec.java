@@ -57,9 +57,9 @@ public final class ClientTableCodec {
         long registration = in.readUpTo(Long.MAX_VALUE, "registration");
         in.require(
                 SecretNumber.is(registration) && clients.registrations() > 0,
-                "registration " + registration + " was never given,");
+                "registration " + registration + " was never issued");
         UUID clientId = in.readUuid("client id");
-        in.require(SecretNumber.isKeptId(clientId), "a client of an impossible user,");
+        in.require(SecretNumber.isKeptId(clientId), "a client with an invalid user id");
         long lastSeen = in.readUpTo(logTimeMillis, "last seen");
         String what = "client " + registration;
         in.require(lastSeen >= seenBefore, what + " is out of order");

@@ -9,43 +9,43 @@ import java.security.NoSuchAlgorithmException;
 import java.util.UUID;
 
 /**
- * Registrations that nobody can guess. Stateless; the same on every node.
+ * Derives session numbers that cannot be guessed. Stateless, and the same on every node.
  *
- * <p>Whoever knows a registration can use its tickets: settle its calls, or have them answered
- * before the client asks. So the number is 62 bits of a hash of the client's id, which only the
- * client knows, and of a counter, by which an id that comes again after it was forgotten gets
- * another number. Bit 62 is always set. That the number of a client that was forgotten comes again
- * for another is as unlikely as guessing one.
+ * <p>Anyone who knows a session number can use its request ids: acknowledge its calls, or have them
+ * answered before the client sends them. So the number is 62 bits of a hash of two values: the
+ * client id, which only the client knows, and a counter, which gives a client a new number after
+ * its session has expired. Bit 62 is always set. Reusing the number of an expired session is as
+ * unlikely as guessing one.
  */
 public final class SecretNumber {
     private static final long MARK = 1L << 62;
 
     private SecretNumber() {}
 
-    /** The registration of a client. {@code counter} is at least 1. */
+    /** The session number of a client. {@code counter} is at least 1. */
     public static long of(UUID clientId, long counter) {
         return (hash(clientId, counter) >>> 2) | MARK;
     }
 
-    /** Whether {@link #of} can have given this. */
+    /** Whether {@link #of} can return this number. */
     static boolean is(long registration) {
         return registration >= MARK;
     }
 
     /**
-     * The name under which a group keeps the client: who registered it, and a hash from which
-     * nobody learns the registration.
+     * The id under which a group stores a client: the user id, and a hash of the client id from
+     * which the session number cannot be derived.
      */
     static UUID keptId(long userId, UUID clientId) {
         return new UUID(hash(clientId, 0), userId);
     }
 
-    /** The user in what {@link #keptId} gave; 0 for nobody. */
+    /** The user id within a {@link #keptId}; 0 if unauthenticated. */
     static long userOf(UUID keptId) {
         return keptId.getLeastSignificantBits();
     }
 
-    /** Whether {@link #keptId} can have given this. */
+    /** Whether {@link #keptId} can return this id. */
     static boolean isKeptId(UUID id) {
         return userOf(id) >= 0 && userOf(id) <= Privileges.USER_ID_MAX;
     }
@@ -60,7 +60,7 @@ public final class SecretNumber {
             MessageDigest sha = MessageDigest.getInstance("SHA-256");
             return ByteBuffer.wrap(sha.digest(text.array())).getLong();
         } catch (NoSuchAlgorithmException e) {
-            throw new BrokenStateException("this JVM has no SHA-256, which each must have: " + e);
+            throw new BrokenStateException("this JVM lacks the required algorithm SHA-256: " + e);
         }
     }
 }

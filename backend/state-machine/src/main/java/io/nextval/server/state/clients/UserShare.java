@@ -1,30 +1,31 @@
 package io.nextval.server.state.clients;
 
 /**
- * What the clients of one user take of a group's room. Belongs to {@link ClientTable}.
+ * The part of a group's capacity that the client sessions of one user occupy. Owned by {@link
+ * ClientTable}.
  *
- * <p>A user may have no more of something than is left of it, so at most half; the next one who
- * takes all he can get half of the rest. There is room for whoever comes then, and no limit that a
- * user with many programs would meet in good times.
+ * <p>A user may take more of a resource only while it holds less than remains free. So one user
+ * gets at most half, and a second user at most half of the rest. This leaves capacity for later
+ * users, without a fixed limit that a user with many clients would reach in normal operation.
  */
 final class UserShare {
     /**
-     * The user id of all who did not log in. They may do everything, and so have no limit of their
-     * own.
+     * The user id of all unauthenticated clients. They have every privilege, so only the group's
+     * limits apply to them.
      */
     static final long NOBODY = 0;
 
     final long userId;
     int clients;
 
-    /** What the recorded answers of the user's clients take, see {@link AnswerBytes}. */
+    /** The memory of the recorded answers of the user's clients, see {@link AnswerBytes}. */
     long answerBytes;
 
     UserShare(long userId) {
         this.userId = userId;
     }
 
-    /** Whether a user who has so much may have more, if so much is left. */
+    /** Whether a user who holds {@code taken} may take more while {@code left} is free. */
     boolean mayGrow(long taken, long left) {
         return left > (userId == NOBODY ? 0 : taken);
     }

@@ -1,15 +1,15 @@
 /**
  * Exactly-once execution: the client sessions of a group and their deduplication table.
  *
- * <p>{@link ClientTable#register} opens a session (a registration) with a number that nobody can
- * guess. A request id (a ticket) is that number and a counter. Each request is looked up before it
- * is executed, and its answer is recorded afterwards. Every request also acknowledges earlier
+ * <p>{@link ClientTable#register} opens a session (a registration) with a number that cannot be
+ * guessed. A request id (a ticket) is that number and a counter. Each request is looked up before
+ * it is executed, and its answer is recorded afterwards. Every request also acknowledges earlier
  * answers, which are then dropped. A session expires after ten idle minutes of log time, and its
  * number is refused from then on.
  *
  * <p>An answer must never be dropped while a retry can still ask for it: the request would be
  * executed twice, which loses numbers or recreates a dropped sequence. Recorded answers are limited
- * per client, per user and per group. A request that finds no room is refused permanently, never
+ * per client, per user and per group. A request that exceeds a limit is refused permanently, never
  * executed later. The size of an answer is estimated from its content alone, because the estimate
  * decides what every replica refuses.
  *

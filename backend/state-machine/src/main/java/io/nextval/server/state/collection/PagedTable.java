@@ -7,17 +7,17 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * A table by number, ascending, that can be read as it was while it changes. Changed by the
- * applying thread only; what {@link #view} gives is for any thread, for as long as it likes.
+ * A table sorted by {@code long} key, with copy-on-write snapshots. Changed by the applying thread
+ * only; a {@link #view} is thread-safe and stays valid indefinitely.
  *
- * <p>The entries are in pages. A view has the pages of its moment, and since then each of them is
- * copied before it is changed for the first time, see {@link Page#stamp}. So a view costs next to
- * nothing to take, however large the table is, and later a copy of what changes. The values must
- * not change as long as a view may show them; {@link #stamp} tells the holder of a value whether
- * there is a view that is younger than it.
+ * <p>The entries are stored in pages. A view shares the pages that exist when it is taken, and the
+ * table copies each of them before it first changes it, see {@link Page#stamp}. So taking a view
+ * copies only the list of pages, and later the pages that change. A value must not be modified
+ * while a view may contain it. Its holder compares {@link #stamp} to learn whether a view was taken
+ * since the value was stored.
  */
 public final class PagedTable<T> {
-    /** Entries in a page: few enough to copy one in no time, enough to have few pages. */
+    /** Entries per page: few enough to copy quickly, enough to keep the number of pages low. */
     private static final int PAGE_ENTRIES = 256;
 
     private static final class Page {
@@ -25,7 +25,9 @@ public final class PagedTable<T> {
         final @Nullable Object[] values = new @Nullable Object[PAGE_ENTRIES];
         int size;
 
-        /** That of the table when the page was made; if that is another now, a view has it. */
+        /**
+         * The table's stamp when the page was created. If they differ, a view may share the page.
+         */
         final int stamp;
 
         Page(int stamp) {
@@ -41,7 +43,7 @@ public final class PagedTable<T> {
 
     private @Nullable Page[] pages = {};
 
-    /** The first key of each page, so that the way to one leads through no others. */
+    /** The first key of each page, so that a lookup touches only one page. */
     private long[] firstKeys = {};
 
     private int pageCount;
@@ -52,20 +54,20 @@ public final class PagedTable<T> {
         return size;
     }
 
-    /** Differs from what it was before the last view was taken. */
+    /** A version number that changes whenever a view is taken. */
     public int stamp() {
         return stamp;
     }
 
-    /** The table as it is now. */
+    /** A snapshot of the table. */
     public View<T> view() {
         stamp++;
         return new View<>(Arrays.copyOf(pages, pageCount), pageCount, size);
     }
 
     /**
-     * A table with the same entries. From now on only that one may change, and any thread may read
-     * this one.
+     * A copy that shares the pages. From now on only the copy may change, and other threads may
+     * read the original.
      */
     public PagedTable<T> fork() {
         PagedTable<T> fork = new PagedTable<>();
@@ -77,7 +79,7 @@ public final class PagedTable<T> {
         return fork;
     }
 
-    /** The values from a key on, in the order of their keys, until the table is changed. */
+    /** The values from a key on, in key order. Valid until the table changes. */
     public Iterator<T> from(long key) {
         int at = pageOf(key);
         if (at < 0) {
@@ -88,12 +90,12 @@ public final class PagedTable<T> {
         return index == pages[at].size ? look().iterator(at + 1, 0) : look().iterator(at, index);
     }
 
-    /** The same at no cost at all, until the table is changed. The applying thread only. */
+    /** A view that copies nothing, valid until the table changes. The applying thread only. */
     public View<T> look() {
         return new View<>(pages, pageCount, size);
     }
 
-    /** Sets the value of a key; whether there was one before. */
+    /** Sets the value of a key, and returns whether the key was present. */
     public boolean put(long key, T value) {
         int at = Math.max(pageOf(key), 0);
         if (pageCount == 0) {
@@ -130,12 +132,12 @@ public final class PagedTable<T> {
         if (index < 0) {
             return null;
         }
-        @SuppressWarnings("unchecked") // put takes nothing else
+        @SuppressWarnings("unchecked") // put accepts only T
         T value = (T) pages[at].values[index];
         return value;
     }
 
-    /** Removes a key; whether it was there. */
+    /** Removes a key, and returns whether it was present. */
     public boolean remove(long key) {
         int at = pageOf(key);
         int index = at < 0 ? -1 : Arrays.binarySearch(pages[at].keys, 0, pages[at].size, key);
@@ -157,7 +159,7 @@ public final class PagedTable<T> {
         return true;
     }
 
-    /** The page in which the key is if it is there; -1 if it is below all. */
+    /** The index of the page that would contain the key; -1 if it precedes all pages. */
     private int pageOf(long key) {
         int at = Arrays.binarySearch(firstKeys, 0, pageCount, key);
         return at >= 0 ? at : -2 - at;
@@ -175,23 +177,23 @@ public final class PagedTable<T> {
     }
 
     /**
-     * Makes room in a full page; returns how many entries stay in it. Half of them do, but all if
-     * the new one comes behind them: tables that grow at their end have full pages.
+     * Splits a full page, and returns how many entries stay in it: half, or all if the new entry is
+     * the last of the table. So a table that grows at its end has full pages.
      */
     private int split(int at, int index) {
         Page full = pages[at];
         boolean atEnd = at == pageCount - 1 && index == full.size;
         int kept = atEnd ? full.size : full.size / 2;
-        Page behind = new Page(stamp);
-        behind.take(full, kept, full.size);
-        Page before = new Page(stamp);
-        before.take(full, 0, kept);
-        pages[at] = before;
-        insertPage(at + 1, behind, atEnd ? Long.MAX_VALUE : behind.keys[0]);
+        Page right = new Page(stamp);
+        right.take(full, kept, full.size);
+        Page left = new Page(stamp);
+        left.take(full, 0, kept);
+        pages[at] = left;
+        insertPage(at + 1, right, atEnd ? Long.MAX_VALUE : right.keys[0]);
         return kept;
     }
 
-    /** After many removals there would else be many pages with little in them. */
+    /** Merges sparse neighbours, so that removals do not leave many nearly empty pages. */
     private void joinNeighbours(int at) {
         int first = at + 1 < pageCount ? at : at - 1;
         if (first >= 0 && pages[first].size + pages[first + 1].size <= PAGE_ENTRIES / 2) {
@@ -224,7 +226,7 @@ public final class PagedTable<T> {
         pages[pageCount] = null;
     }
 
-    /** A table as it was once. Any thread. */
+    /** A snapshot of a table. Thread-safe. */
     public static final class View<T> implements Iterable<T> {
         private final @Nullable Page[] pages;
         private final int pageCount;
@@ -262,7 +264,7 @@ public final class PagedTable<T> {
                         throw new NoSuchElementException();
                     }
                     Page in = pages[page];
-                    @SuppressWarnings("unchecked") // put takes nothing else
+                    @SuppressWarnings("unchecked") // put accepts only T
                     T value = (T) in.values[index];
                     index++;
                     if (index == in.size) {

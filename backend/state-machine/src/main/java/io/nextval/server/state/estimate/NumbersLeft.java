@@ -5,14 +5,15 @@ import io.nextval.sql.SequenceDefinition;
 import java.math.BigInteger;
 
 /**
- * How far a sequence is from its end, exact up to 2^64 numbers. Stateless. Steps are counted as in
- * {@link io.nextval.server.state.sequences.Sequence}: unsigned, as numbers after the first.
+ * Computes how far a sequence is from exhaustion, exactly up to 2^64 numbers. Stateless. Steps are
+ * counted as in {@link io.nextval.server.state.sequences.Sequence}: unsigned, as numbers after the
+ * first.
  */
 public final class NumbersLeft {
-    /** Percentages at which people want to hear of it. */
+    /** The warning thresholds, in percent of the range. */
     private static final int[] MARKS = {80, 90, 99};
 
-    /** Who makes a sequence of fewer numbers wants it to end. */
+    /** A sequence with fewer numbers is meant to run out, and causes no warning. */
     private static final int NUMBERS_MIN = 100;
 
     private NumbersLeft() {}
@@ -25,18 +26,18 @@ public final class NumbersLeft {
                 : Long.divideUnsigned(d.maxValue() - from, increment);
     }
 
-    /** All numbers from the first bound to the last. */
+    /** The steps from one bound of the range to the other, unsigned. */
     private static long allSteps(SequenceDefinition d) {
         return steps(d, d.increment() < 0 ? d.maxValue() : d.minValue());
     }
 
-    /** How many numbers are left in this run, which for a sequence that cycles is not the last. */
+    /** How many numbers are left before the sequence is exhausted, or cycles. */
     public static BigInteger count(SequenceDefinition d, long lastValue, boolean isCalled) {
         BigInteger after = unsigned(steps(d, lastValue));
         return isCalled ? after : after.add(BigInteger.ONE);
     }
 
-    /** What part of its run is used, from 0 to 1. */
+    /** The fraction of the range that is used, from 0 to 1. */
     public static double used(SequenceDefinition d, long lastValue, boolean isCalled) {
         double all = toDouble(allSteps(d)) + 1;
         double left = toDouble(steps(d, lastValue)) + (isCalled ? 0 : 1);
@@ -44,8 +45,8 @@ public final class NumbersLeft {
     }
 
     /**
-     * The highest mark, in percent, that a sequence with this last value has passed; 0 for none, as
-     * for one that never ends.
+     * The highest threshold, in percent, that this last value has passed; 0 if it has passed none,
+     * or if the sequence cycles or is very short.
      */
     public static int markPassed(SequenceDefinition d, long lastValue) {
         long steps = allSteps(d);

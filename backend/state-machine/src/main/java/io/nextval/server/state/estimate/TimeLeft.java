@@ -4,9 +4,9 @@ import io.nextval.server.state.view.SequenceInfo;
 
 import org.jspecify.annotations.Nullable;
 
-/** How long the numbers of a sequence last. Stateless. */
+/** Estimates the time until a sequence is exhausted. Stateless. */
 public final class TimeLeft {
-    /** What is told of a sequence that has no numbers left. */
+    /** The text for an exhausted sequence. */
     public static final String ENDED = "ended";
 
     private static final long MINUTE = 60;
@@ -16,12 +16,12 @@ public final class TimeLeft {
     private static final long YEAR = 365 * DAY;
     private static final long MONTH = YEAR / 12;
 
-    /** Units with at least two of which a time is told. */
+    /** A duration is shown in the largest unit of which it has at least two. */
     private static final long[] UNITS = {YEAR, MONTH, WEEK, DAY, HOUR, MINUTE};
 
     private static final String[] NAMES = {"years", "months", "weeks", "days", "hours", "minutes"};
 
-    /** Nobody waits for what comes later. */
+    /** Longer durations are shown as "over 1000 years". */
     private static final long YEARS_MAX = 1000;
 
     private TimeLeft() {}
@@ -37,8 +37,9 @@ public final class TimeLeft {
     }
 
     /**
-     * When the sequence ends, for people, at the faster of the rates of the last hour and the last
-     * day: "3 weeks", roughly; {@value #ENDED} if it has; null if it is not known or never.
+     * The time until exhaustion for display, such as "3 weeks", at the higher of the rates of the
+     * last hour and the last day. {@value #ENDED} if the sequence is exhausted; null if it cycles
+     * or had no recent draws.
      */
     public static @Nullable String text(SequenceInfo sequence) {
         Long byHour = sequence.secondsLeftByHour();

@@ -9,20 +9,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A table of 32 bytes an entry, in the order of its ids, that can be read as it was while it
- * changes. Changed by the applying thread only; what {@link #view} gives is for one reader, on any
- * thread.
+ * A table of 32-byte entries sorted by id, with copy-on-write snapshots. Changed by the applying
+ * thread only; a {@link #view} is read by one thread, which may be another.
  *
- * <p>The upper bits of an id choose one of 4,096 segments, and ids are evenly spread. A segment is
- * a short list of pages, a page a few entries in one array. Whatever happens to an entry, it
- * touches one page, and now and then the list of one segment: no step grows with the table.
+ * <p>Ids are evenly distributed, and their upper bits select one of 4,096 segments. A segment is a
+ * short list of pages, and a page holds a few entries in one array. An operation on an entry
+ * touches one page, and occasionally the list of one segment, so it never pauses for the whole
+ * table.
  *
- * <p>A view has the segments of its moment. As long as somebody reads it, what it has is copied
- * before it is changed, see {@link #isShared}; the reader lets go of what it has passed, so that
- * old and new pages are there together for a short time only.
+ * <p>A view shares the segments that exist when it is taken. While any view is open, the table
+ * copies a shared segment or page before it changes it, see {@link #isShared}. The reader releases
+ * each segment that it has passed, so old and new pages coexist only briefly.
  */
 public final class KeyTable {
-    /** Where a segment's bits begin in the upper half of an id. */
+    /** The position of the segment number in the upper half of an id. */
     private static final int SEGMENT_SHIFT = 52;
 
     public static final int SEGMENTS = 1 << (Long.SIZE - SEGMENT_SHIFT);
@@ -30,21 +30,23 @@ public final class KeyTable {
     /** Longs of an entry: the id's two halves, the value, the mark. */
     private static final int LONGS = 4;
 
-    /** Entries in a page: while a snapshot is written, each change copies one. */
+    /** Entries per page. Few, because a change copies a page while a snapshot is written. */
     private static final int PAGE_ENTRIES = 32;
 
-    /** Entries in a page of a segment that was made anew: there is room for some more. */
+    /** Entries per page after a sweep, so that some can be inserted without a split. */
     private static final int SWEPT_ENTRIES = 24;
 
-    /** An array grows by so many entries at a time, so that few places are empty. */
-    private static final int ROOM_ENTRIES = 4;
+    /** A page's array grows by this many entries at a time, to waste little memory. */
+    private static final int GROWTH_ENTRIES = 4;
 
-    /** Takes an entry; the arguments are its four longs. */
+    /** Receives an entry as its four longs. */
     public interface Sink<E extends Exception> {
         void take(long high, long low, long value, long mark) throws E;
     }
 
-    /** Gives the entries of some segments, for a reader who is done before the next change. */
+    /**
+     * Visits the entries of some segments, without a snapshot. The table must not change meanwhile.
+     */
     public <E extends Exception> void look(int first, int count, Sink<E> to) throws E {
         for (int i = first; i < first + count; i++) {
             read(segments[i], to);
@@ -61,11 +63,11 @@ public final class KeyTable {
         }
     }
 
-    /** Whether an entry is of no use any more. */
+    /** Selects the entries that a sweep removes. */
     interface Useless {
         boolean test(long high, long low, long value, long mark);
 
-        /** An entry for which {@link #test} held was removed. */
+        /** Called after an entry that passed {@link #test} was removed. */
         default void removed(long mark) {}
     }
 
@@ -80,7 +82,7 @@ public final class KeyTable {
             this.stamp = stamp;
         }
 
-        /** Where the id is, or minus one minus where it would be. */
+        /** The index of the id, or {@code -1 - insertionPoint} if it is absent. */
         int indexOf(long high, long low) {
             int from = 0;
             int to = size - 1;
@@ -110,7 +112,7 @@ public final class KeyTable {
             this.stamp = stamp;
         }
 
-        /** The page in which the id is if it is there. */
+        /** The index of the page that would contain the id. */
         int pageOf(long high, long low) {
             int from = 1;
             int to = count - 1;
@@ -134,10 +136,10 @@ public final class KeyTable {
 
     private long lastLow;
 
-    /** How many views there were; what is of an earlier one may be in it. */
+    /** Incremented for each view. Segments and pages with an older stamp may be shared. */
     private int stamp;
 
-    /** The readers that may not be done yet. */
+    /** The readers of views that may still be open. */
     private final List<Reader> readers = new ArrayList<>(1);
 
     /** How many entries there are. */
@@ -156,10 +158,10 @@ public final class KeyTable {
         return at < 0 ? null : new Kept(page.longs[at + 2], page.longs[at + 3]);
     }
 
-    /** What is kept with an id. */
+    /** The data stored under an id. */
     record Kept(long value, long mark) {}
 
-    /** Adds an entry, or gives the one that is there another value and mark. */
+    /** Adds an entry, or replaces the value and mark of an existing one. */
     void put(long high, long low, long value, long mark) {
         Segment segment = own(segmentOf(high));
         int at = segment.pageOf(high, low);
@@ -176,14 +178,14 @@ public final class KeyTable {
             insert(own(segment, at), index);
             size++;
         }
-        long[] longs = own(segment, at).longs; // the array may be another now
+        long[] longs = own(segment, at).longs; // a split or insert may have replaced the array
         longs[index * LONGS] = high;
         longs[index * LONGS + 1] = low;
         longs[index * LONGS + 2] = value;
         longs[index * LONGS + 3] = mark;
     }
 
-    /** Adds an entry behind all others, as a snapshot has them; false if it is not behind. */
+    /** Appends an entry from a snapshot; false if its id does not follow the previous one. */
     boolean append(long high, long low, long value, long mark) {
         int order = Long.compareUnsigned(high, lastHigh);
         if (size > 0 && (order < 0 || (order == 0 && Long.compareUnsigned(low, lastLow) <= 0))) {
@@ -198,7 +200,7 @@ public final class KeyTable {
     private static void insert(Page page, int index) {
         long[] from = page.longs;
         if (page.size * LONGS == from.length) {
-            page.longs = Arrays.copyOf(from, from.length + ROOM_ENTRIES * LONGS);
+            page.longs = Arrays.copyOf(from, from.length + GROWTH_ENTRIES * LONGS);
         }
         System.arraycopy(
                 from, index * LONGS, page.longs, (index + 1) * LONGS, (page.size - index) * LONGS);
@@ -206,14 +208,14 @@ public final class KeyTable {
     }
 
     /**
-     * Makes room in a full page; returns how many entries stay in it. Half of them do, but all if
-     * the new one comes behind everything, as when a snapshot is read.
+     * Splits a full page, and returns how many entries stay in it: half, or all if the new entry is
+     * the last of its segment, as when a snapshot is read.
      */
     private int split(Segment segment, int at, int index) {
         Page full = segment.pages[at];
         boolean atEnd = at == segment.count - 1 && index == full.size;
         int kept = atEnd ? full.size : full.size / 2;
-        Page behind = part(full, kept, full.size);
+        Page right = part(full, kept, full.size);
         if (!atEnd) {
             segment.pages[at] = part(full, 0, kept);
         }
@@ -221,18 +223,18 @@ public final class KeyTable {
             segment.pages = Arrays.copyOf(segment.pages, segment.count + segment.count / 8 + 1);
         }
         System.arraycopy(segment.pages, at + 1, segment.pages, at + 2, segment.count - at - 1);
-        segment.pages[at + 1] = behind;
+        segment.pages[at + 1] = right;
         segment.count++;
         return kept;
     }
 
     private Page part(Page of, int from, int to) {
-        long[] longs = new long[(to - from + ROOM_ENTRIES) * LONGS];
+        long[] longs = new long[(to - from + GROWTH_ENTRIES) * LONGS];
         System.arraycopy(of.longs, from * LONGS, longs, 0, (to - from) * LONGS);
         return new Page(longs, to - from, stamp);
     }
 
-    /** Removes what is of no use from one segment, by making it anew. */
+    /** Rebuilds one segment without the selected entries. */
     void sweep(int index, Useless useless) {
         Segment old = segments[index];
         if (old == null || !hasAny(old, useless)) {
@@ -291,7 +293,7 @@ public final class KeyTable {
     private Segment own(int index) {
         Segment found = segments[index];
         if (found == null) {
-            Page page = new Page(new long[ROOM_ENTRIES * LONGS], 0, stamp);
+            Page page = new Page(new long[GROWTH_ENTRIES * LONGS], 0, stamp);
             found = new Segment(new Page[] {page}, 1, stamp);
             segments[index] = found;
         } else if (found.stamp != stamp) {
@@ -318,8 +320,9 @@ public final class KeyTable {
     }
 
     /**
-     * Whether somebody may still read what is of an earlier stamp. Who has seen the last reader go
-     * may change it in its place; a later view has a stamp of its own.
+     * Whether an open view may still read segments and pages with an older stamp. Once the applying
+     * thread has seen every reader's volatile {@code done} flag, it may modify them in place and
+     * restamp them. A later view increments the stamp, which marks them as shared again.
      */
     private boolean isShared() {
         if (!readers.isEmpty()) {
@@ -328,12 +331,12 @@ public final class KeyTable {
         return !readers.isEmpty();
     }
 
-    /** Who reads a view; says so when it is done. */
+    /** The flag with which the reader of a view tells the applying thread that it has finished. */
     private static final class Reader {
         volatile boolean done;
     }
 
-    /** The table as it is now. */
+    /** A snapshot of the table. The caller must read it or call {@link View#end}. */
     public View view() {
         stamp++;
         Reader reader = new Reader();
@@ -341,7 +344,7 @@ public final class KeyTable {
         return new View(segments.clone(), size, reader);
     }
 
-    /** A table as it was once, to be read by one thread, once. */
+    /** A snapshot of a table, to be read once, by one thread. */
     public static final class View {
         private final @Nullable Segment[] segments;
         private final int size;
@@ -359,7 +362,7 @@ public final class KeyTable {
             return size;
         }
 
-        /** Gives the entries in the order of their ids, unsigned. */
+        /** Visits the entries in unsigned order of their ids, and then closes the view. */
         public <E extends Exception> void read(Sink<E> to) throws E {
             if (read) {
                 throw new IllegalStateException("a view of keys is read once");
@@ -376,7 +379,7 @@ public final class KeyTable {
             }
         }
 
-        /** Nobody reads it any more; to be said of one that is never read. */
+        /** Closes the view. Required if it is never read, or the table keeps copying pages. */
         public void end() {
             reader.done = true;
         }

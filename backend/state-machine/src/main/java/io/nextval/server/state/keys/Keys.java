@@ -6,12 +6,12 @@ import io.nextval.server.state.StateLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a group's sequences and the numbers they got. The applying thread only.
+ * The idempotency keys of a group's sequences, each with its number. The applying thread only.
  *
- * <p>A sequence's keys belong to its <em>history</em>, which has a number. RESTART, setval and DROP
- * end it at once, whatever it holds: nothing is found under the number of the next one, and the
- * sweep takes what is left. So does it with keys that were kept for long enough; those are not
- * found any more even before it comes by.
+ * <p>The keys of a sequence belong to its current <em>history</em>, a numbered generation. RESTART,
+ * setval and DROP end the history at once, however many keys it has: lookups under the next
+ * history's number find none of the old keys, and the sweep removes them later. The sweep also
+ * removes expired keys, which lookups ignore from the moment they expire.
  *
  * <p>A key whose number has an account does not expire, and a sequence with accounts keeps its
  * history through setval and RESTART, because it only goes forward.
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The key of a counter also has a <em>tag</em>, which says for which series and date it was
  * drawn. A second table holds the tags under the same ids, so that other keys take no more memory.
  *
- * <p>The sweep goes through the table in steps of log time, a segment a second, and at most one for
- * an entry of the log. If room gets scarce it does not wait for the second. Where it stands is part
- * of the state.
+ * <p>The sweep visits one segment per second of log time, and at most one per log entry. When the
+ * table is nearly full, it visits one for every entry. Its position is part of the replicated
+ * state.
  */
 public final class Keys {
     /** The tag of a key whose sequence has no counters. */
@@ -29,13 +29,13 @@ public final class Keys {
 
     static final long SWEEP_MILLIS = 1_000;
 
-    /** From so many keys on, each entry of the log sweeps. */
+    /** With this many keys or more, every log entry sweeps a segment. */
     private static final int SCARCE = StateLimits.KEYS_PER_GROUP_MAX / 8 * 7;
 
     /** How many keys {@link #sweepAhead} looks at: a few milliseconds of work at most. */
     public static final int SWEPT_AHEAD = 65_536;
 
-    /** The sequences whose keys these are. */
+    /** The sequences that own the keys. */
     public interface Owners {
         /** For how many seconds keys of this history are kept; -1 if it has ended. */
         long keepSeconds(int history);
@@ -43,7 +43,7 @@ public final class Keys {
         /** Whether the number has an account, so that its key does not expire. */
         boolean hasAccount(int history, long tag, long number);
 
-        /** The table has so many more keys of this history, or fewer. */
+        /** Reports a change in the number of keys of this history; {@code more} may be negative. */
         void counted(int history, int more);
     }
 
@@ -56,22 +56,22 @@ public final class Keys {
     private final KeyTable tags = new KeyTable();
     private final Owners owners;
 
-    /** The number of the history that began last; 0 before the first. */
+    /** The number of the newest history; 0 before the first. */
     private int lastHistory;
 
-    /** The segment that was swept last, and when one was due, in steps of log time. */
+    /** The segment that was swept last, and the second of log time that the sweep has reached. */
     private int sweptSegment;
 
     private long sweptAt;
 
-    /** Room that is set aside for the keys of a transfer. */
+    /** Capacity reserved for the keys of an incoming transfer. */
     private long reserved;
 
     public Keys(Owners owners) {
         this.owners = owners;
     }
 
-    /** The number that the key with this hash got in a history, if it is still kept. */
+    /** The number of the key with this hash in a history; null if the key is unknown or expired. */
     public @Nullable Long find(KeyId hash, int history, long nowMillis) {
         KeyId id = hash.in(history);
         KeyTable.Kept kept = history == 0 ? null : table.find(id);
@@ -92,12 +92,12 @@ public final class Keys {
         return kept == null ? NO_TAG : kept.value();
     }
 
-    /** Whether an entry is kept no longer, so that it only waits for the sweep. */
+    /** Whether an entry has expired or its history has ended, so that the sweep will remove it. */
     public boolean isExpired(long high, long low, long number, long mark, long nowMillis) {
         return isExpired(high, low, number, mark, owners.keepSeconds(historyOf(mark)), nowMillis);
     }
 
-    /** Log time in the mark is rounded down, so a key is never kept for less than was said. */
+    /** The mark's log time is rounded down, so the comparison is strict: no key expires early. */
     private boolean isExpired(
             long high, long low, long number, long mark, long keepSeconds, long nowMillis) {
         return keepSeconds < 0
@@ -121,12 +121,12 @@ public final class Keys {
         return kept[0];
     }
 
-    /** Whether there is no room for so many keys. */
+    /** Whether this many more keys would exceed the group's limit. */
     public boolean isFull(int more) {
         return table.size() + reserved + more > StateLimits.KEYS_PER_GROUP_MAX;
     }
 
-    /** Sets room aside for so many keys, instead of what was set aside before. */
+    /** Reserves capacity for this many keys, replacing any earlier reservation. */
     public void reserve(long count) {
         reserved = count;
     }
@@ -149,8 +149,8 @@ public final class Keys {
     }
 
     /**
-     * The number of a history that begins. Behind the greatest they begin again: by then the sweep
-     * has long removed what the first ones left.
+     * Allocates the number of a new history. Numbers wrap around after the maximum; by then the
+     * sweep has long removed the keys of the first histories.
      */
     public int nextHistory() {
         do {
@@ -172,14 +172,14 @@ public final class Keys {
         return before - table.size();
     }
 
-    /** An entry of the log begins. */
+    /** Advances the sweep. Called at the start of each log entry. */
     public void sweep(long nowMillis) {
         if (table.size() == 0) {
             return;
         }
         long due = nowMillis / SWEEP_MILLIS;
         if (due > sweptAt || table.size() >= SCARCE) {
-            // After a long silence there is no more to do than once around.
+            // After a long idle time, catch up by at most one pass over the table.
             sweptAt = Math.min(due, Math.max(sweptAt + 1, due - KeyTable.SEGMENTS));
             sweepNext(nowMillis);
         }
@@ -196,7 +196,7 @@ public final class Keys {
         }
     }
 
-    /** As {@link #sweepAhead}, once in a second at most: expired keys may be filling a quota. */
+    /** As {@link #sweepAhead}, at most once per second: expired keys may be filling a quota. */
     public void sweepForQuota(long nowMillis) {
         long due = nowMillis / SWEEP_MILLIS;
         if (sweptAt <= due) {
@@ -218,7 +218,7 @@ public final class Keys {
         }
     }
 
-    /** Remembers the history of the entry before; most entries are of one. */
+    /** Caches the retention of the previous entry's history, because most entries share one. */
     private final class Sweep implements KeyTable.Useless {
         private final long nowMillis;
         private int history;
@@ -258,7 +258,10 @@ public final class Keys {
         return (int) (mark >>> 32);
     }
 
-    /** Log time when the key got its number; below 0 if that was in the cluster before this. */
+    /**
+     * The log time at which the key got its number, in seconds. Negative if an imported or
+     * transferred key is older than this group's log.
+     */
     public static long secondsOf(long mark) {
         return (int) mark;
     }

@@ -15,7 +15,7 @@ public final class KeysCodec {
 
     private KeysCodec() {}
 
-    /** What comes before the entries, their number included. */
+    /** Writes the header, which ends with the number of entries. */
     public static void writeBefore(ByteWriter out, Keys keys) {
         out.writeUnsigned(keys.lastHistory());
         out.writeUnsigned(keys.sweptSegment());
@@ -23,7 +23,7 @@ public final class KeysCodec {
         out.writeUnsigned(keys.table().size());
     }
 
-    /** One entry; they come by their ids. */
+    /** Writes one entry. Entries must be written in order of their ids. */
     public static void write(ByteWriter out, long high, long low, long value, long mark) {
         out.writeFixedLong(high);
         out.writeFixedLong(low);
@@ -31,7 +31,7 @@ public final class KeysCodec {
         out.writeFixedLong(mark);
     }
 
-    /** Reads what comes before the entries; returns how many follow. */
+    /** Reads the header, and returns how many entries follow. */
     public static int readBefore(ByteReader in, Keys keys, long logTimeMillis) {
         int lastHistory = (int) in.readUpTo(Integer.MAX_VALUE, "last history of keys");
         int sweptSegment = (int) in.readUpTo(KeyTable.SEGMENTS - 1, "swept segment");
@@ -50,7 +50,7 @@ public final class KeysCodec {
             int history = Keys.historyOf(mark);
             in.require(
                     history > 0 && Keys.secondsOf(mark) <= logTimeMillis / 1_000,
-                    "a key of no history or of the future,");
+                    "a key with an invalid history or a future time");
             in.require(keys.table().append(high, low, value, mark), "a key out of order,");
             keys.restored(mark);
         }
@@ -59,7 +59,7 @@ public final class KeysCodec {
     /** Reads the tags of keys, which end a snapshot if there are any. */
     public static void readTags(ByteReader in, Keys keys) {
         int count = in.readCount(keys.table().size(), ENTRY_BYTES, "tag count");
-        in.require(count > 0, "a list of no tags,");
+        in.require(count > 0, "an empty list of tags");
         for (int i = 0; i < count; i++) {
             KeyId id = new KeyId(in.readFixedLong("key id"), in.readFixedLong("key id"));
             long tag = in.readFixedLong("tag of a key");

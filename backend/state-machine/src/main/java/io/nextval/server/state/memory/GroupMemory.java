@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A group's memory budget and its use. The applying thread only, except where a method says that
- * any thread may call it.
+ * A group's memory budget and its use. The applying thread only, except for methods marked
+ * thread-safe.
  */
 public final class GroupMemory {
     private final Catalog catalog;
@@ -42,12 +42,12 @@ public final class GroupMemory {
         dataBytes = sequences.dataBytes() + catalog.dataBytes();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public MemoryBudget budget() {
         return budget;
     }
 
-    /** {@link MemoryUsage#dataBytes} after the last entry. Any thread. */
+    /** {@link MemoryUsage#dataBytes} after the last entry. Thread-safe. */
     public long dataBytes() {
         return dataBytes;
     }
@@ -63,8 +63,8 @@ public final class GroupMemory {
     }
 
     /**
-     * Begins a search for the sequences that use most memory. The result looks at every sequence,
-     * and may be called on any thread while the log goes on.
+     * Prepares a search for the sequences that use most memory. The result scans a snapshot of all
+     * sequences, and may be called on another thread while entries are applied.
      */
     public Supplier<List<SequenceMemory>> largest(int count) {
         LargestSequences search = new LargestSequences(sequences);

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
  * without a new command. {@code HeapBytesTest} compares them with the JVM's real use.
  */
 public final class HeapBytes {
-    /** A sequence with its index entries, counters and unshared definition; names come on top. */
+    /** A sequence with its index entries, counters and unshared definition; excludes its names. */
     public static final int SEQUENCE = 480;
 
     /** What a sequence with accounts needs for its list of pages and the first page. */
     public static final int ACCOUNT_LIST = 224;
 
-    /** A counter with its share of a half-empty page; its series and accounts come on top. */
+    /** A counter with its share of a half-empty page; excludes its series and accounts. */
     public static final int COUNTER = 80;
 
     /** The table of a sequence's counters with its first page, once it has a counter. */
     public static final int COUNTER_TABLE = 3_328;
 
-    /** A {@link Numbering} and an empty set of counters; texts come on top. */
+    /** A {@link Numbering} and an empty set of counters; excludes strings. */
     private static final int NUMBERING = 192;
 
     /** An idempotency key, with its share of a half-empty page. */
@@ -41,7 +41,7 @@ public final class HeapBytes {
     /** A registered client, without its recorded answers. */
     public static final int CLIENT = 512;
 
-    /** A user, a schema, or an entry about a dropped sequence; texts come on top. */
+    /** A user, a schema, or an entry about a dropped sequence; excludes strings. */
     public static final int NAMED_ENTRY = 256;
 
     /** A string and its array, without the characters. */

@@ -8,8 +8,8 @@ import io.nextval.server.state.StateLimits;
  *
  * @param heapBytes the smallest heap in the cluster, from which the leader derived the rest
  * @param dataBytes limit on the data that users keep, see {@link MemoryUsage#dataBytes}
- * @param sideBytes limit on what the group keeps beside it; clients can always draw numbers because
- *     data never takes any of this
+ * @param sideBytes limit on bookkeeping, such as sessions and recorded answers; data never uses
+ *     this memory, so clients can always draw numbers
  * @param ceilingBytes what {@code dataBytes} can grow to while the other groups stay as they are
  */
 public record MemoryBudget(long heapBytes, long dataBytes, long sideBytes, long ceilingBytes) {
@@ -33,7 +33,9 @@ public record MemoryBudget(long heapBytes, long dataBytes, long sideBytes, long 
         return Math.min(sideBytes / 4, StateLimits.ANSWER_BYTES_PER_GROUP_MAX);
     }
 
-    /** Limit on the catalog's tasks, which take the place of the three kinds below. */
+    /**
+     * Limit on the catalog's tasks. They use the three shares below, which a catalog does not need.
+     */
     public long taskBytesMax() {
         return Math.min(sideBytes / 8 * 3, StateLimits.TASK_BYTES_MAX);
     }

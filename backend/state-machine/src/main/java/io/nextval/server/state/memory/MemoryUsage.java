@@ -29,7 +29,7 @@ public record MemoryUsage(Map<Kind, Long> byKind) {
         DATABASES(false),
         /** The counters of series and periods. */
         COUNTERS(true),
-        /** Room that is set aside for sequences that come from another group. */
+        /** Memory reserved for sequences that are arriving from another group. */
         TRANSFERS(true);
 
         private final boolean data;

@@ -27,10 +27,10 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What sequences that keep accounts are told of their numbers: whoever may draw them may say what
- * became of them, and their owner may have the oldest forgotten. The applying thread only.
+ * The commands on accounts. A user who may draw numbers may settle or void them, and the owner may
+ * delete the oldest accounts. The applying thread only.
  *
- * <p>Answers have a number of numbers, in the form of SETVAL's.
+ * <p>Settling, voiding and forgetting answer with a count, in the same form as setval's value.
  */
 public final class AccountCommands {
     private final SequenceTable table;
@@ -39,7 +39,7 @@ public final class AccountCommands {
         this.table = table;
     }
 
-    /** Why so many numbers cannot be drawn now; null if they can. */
+    /** Why this many numbers cannot be drawn now; null if they can. */
     static @Nullable Answer refusal(
             Sequence sequence, long count, @Nullable String key, SequenceTable table) {
         if (sequence.accounts() == null || count < 1) {
@@ -61,14 +61,14 @@ public final class AccountCommands {
                 bytes + count * HeapBytes.PREPAID_REASON);
     }
 
-    /** Why there is no room for so many more keys, and accounts of so many bytes; or null. */
+    /** The refusal if these keys and accounts would exceed a limit or quota; otherwise null. */
     static @Nullable Answer noRoom(
             SequenceTable table, Sequence sequence, int keys, long accounts, long bytes) {
         Answer refusal = beyondLimits(table, keys, bytes);
         return refusal != null ? refusal : Quotas.refusal(table, sequence, keys, accounts, bytes);
     }
 
-    /** The same whatever the quota is. */
+    /** The same, ignoring the quota. */
     static @Nullable Answer beyondLimits(SequenceTable table, int keys, long bytes) {
         if (bytes > 0
                 && table.accountBook().heapBytes() + bytes
@@ -82,7 +82,7 @@ public final class AccountCommands {
                 : Refusals.noMemory("more accounts");
     }
 
-    /** Opens the accounts of what was drawn. */
+    /** Opens accounts for the numbers in the answer. */
     static void drawn(Sequence sequence, Answer answer, @Nullable String key, AccountBook book) {
         Accounts accounts = sequence.accounts();
         if (accounts != null && answer instanceof Answer.Granted drawn) {
@@ -91,9 +91,7 @@ public final class AccountCommands {
         }
     }
 
-    /**
-     * Settles numbers or makes them void, all of them or none; answers how many were still open.
-     */
+    /** Settles or voids all numbers, or on an error none. Answers how many it changed. */
     public Answer end(EndNumbersCommand command, CounterChoice choice, Caller caller) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
@@ -151,8 +149,8 @@ public final class AccountCommands {
     }
 
     /**
-     * Under a budget, each open number has paid for a short reason, so that it can always be made
-     * void and then forgotten. Longer reasons may use a reserve beyond the limits.
+     * Under a budget, each open number has reserved memory for a short reason, so that it can
+     * always be voided and then forgotten. Longer reasons may use a reserve beyond the limits.
      */
     private @Nullable Answer noRoom(
             Sequence sequence, Accounts accounts, List<Long> numbers, String reason) {
@@ -177,7 +175,7 @@ public final class AccountCommands {
         return open == 0 || fits(sequence, unpaid * open) ? null : AccountAnswers.reasonTooLong();
     }
 
-    /** Whether the limits and their reserve hold so many more bytes of reasons. */
+    /** Whether this many more bytes of reasons fit within the limits and their reserve. */
     private boolean fits(Sequence sequence, long bytes) {
         long more = bytes - table.memory().budget().reasonReserveBytes();
         return Quotas.allowsReasons(table, sequence, bytes)

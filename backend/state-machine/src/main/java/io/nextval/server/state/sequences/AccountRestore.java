@@ -29,11 +29,11 @@ import java.util.Objects;
 /**
  * Adds one {@link AccountBatch} to a sequence that keeps accounts. The applying thread only.
  *
- * <p>It first plans every change and looks for conflicts, then checks the room, and only then
+ * <p>It first plans every change and looks for conflicts, then checks the capacity, and only then
  * changes anything. The entries are in the order of the sequence and do not overlap, so the plan
- * for one cannot depend on another. What the sequence knows already stays: an entry only fills a
- * gap, takes a number out of a skipped range, or ends an open account. So the same batch again
- * changes nothing. Quotas do not apply, because a backup must load whole.
+ * for one cannot depend on another. Existing data is kept: an entry only fills a gap, takes a
+ * number out of a skipped range, or ends an open account. So loading a batch is idempotent. Quotas
+ * do not apply, because a backup must load whole.
  */
 final class AccountRestore {
     private final SequenceTable table;
@@ -71,7 +71,7 @@ final class AccountRestore {
         this.conflicts = new Conflicts(sequence.name());
     }
 
-    /** Answers how many entries changed something, or would. */
+    /** Answers how many entries changed something, or would in a check. */
     Answer add(AccountBatch batch) {
         int changed = 0;
         AccountEntry before = null;
@@ -227,7 +227,7 @@ final class AccountRestore {
         }
     }
 
-    /** A key may have been added later, to an account that has a time to go by. */
+    /** If only one account has a key, it may have been added later, so the draw times decide. */
     private static boolean isSameDraw(Account here, Account there) {
         if (here.key() != null && there.key() != null) {
             return here.key().equals(there.key());

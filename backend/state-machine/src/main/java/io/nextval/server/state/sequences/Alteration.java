@@ -10,11 +10,11 @@ import io.nextval.sql.SequenceOptions.Bound;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What ALTER SEQUENCE makes of a sequence: PostgreSQL's {@code init_params} for a sequence that is
- * there already, step by step and check by check in its order.
+ * The result of ALTER SEQUENCE. It follows PostgreSQL's {@code init_params} for an existing
+ * sequence, with the same steps and checks in the same order.
  *
- * <p>ORDER is not PostgreSQL's. As in CREATE SEQUENCE it follows CACHE unless it was said: a
- * definition in which the two do not go together shows that it was, and keeps it.
+ * <p>PostgreSQL has no ORDER. As in CREATE SEQUENCE, it follows from CACHE unless it is specified.
+ * A definition in which the two disagree must have specified ORDER, and keeps it.
  *
  * @param problem why the alteration is refused, null if it is not
  */
@@ -35,7 +35,7 @@ record Alteration(
         return new Alteration(definition, lastValue, isCalled, problemOf(definition, lastValue));
     }
 
-    /** Whether the next numbers come behind all of these. */
+    /** Whether the altered sequence issues only numbers that follow all these accounts. */
     boolean goesOn(Accounts accounts) {
         return accounts.last() == null
                 || (definition.increment() < 0 == accounts.downwards()
@@ -44,23 +44,23 @@ record Alteration(
 
     private static SequenceDefinition merge(SequenceDefinition now, SequenceOptions options) {
         DataType type = options.dataType() == null ? now.dataType() : options.dataType();
-        boolean typeSaid = options.dataType() != null;
-        boolean resetMax = typeSaid && now.maxValue() == now.dataType().max();
-        boolean resetMin = typeSaid && now.minValue() == now.dataType().min();
+        boolean typeGiven = options.dataType() != null;
+        boolean resetMax = typeGiven && now.maxValue() == now.dataType().max();
+        boolean resetMin = typeGiven && now.minValue() == now.dataType().min();
         long increment = options.increment() == null ? now.increment() : options.increment();
 
         long max = now.maxValue();
-        Bound maxSaid = options.maxValue();
-        if (maxSaid != null && maxSaid.value() != null) {
-            max = maxSaid.value();
-        } else if (maxSaid != null || resetMax) {
+        Bound maxOption = options.maxValue();
+        if (maxOption != null && maxOption.value() != null) {
+            max = maxOption.value();
+        } else if (maxOption != null || resetMax) {
             max = increment > 0 || resetMax ? type.max() : -1;
         }
         long min = now.minValue();
-        Bound minSaid = options.minValue();
-        if (minSaid != null && minSaid.value() != null) {
-            min = minSaid.value();
-        } else if (minSaid != null || resetMin) {
+        Bound minOption = options.minValue();
+        if (minOption != null && minOption.value() != null) {
+            min = minOption.value();
+        } else if (minOption != null || resetMin) {
             min = increment < 0 || resetMin ? type.min() : 1;
         }
         long cache = options.cache() == null ? now.cache() : options.cache();
@@ -81,9 +81,10 @@ record Alteration(
                 options.loading() == null ? now.loading() : options.loading());
     }
 
-    private static boolean ordered(SequenceDefinition now, @Nullable Boolean said, long cache) {
-        if (said != null) {
-            return said;
+    private static boolean ordered(
+            SequenceDefinition now, @Nullable Boolean specified, long cache) {
+        if (specified != null) {
+            return specified;
         }
         boolean followsCache = now.ordered() == (now.cache() == 1);
         return followsCache ? cache == 1 : now.ordered();

@@ -8,11 +8,11 @@ import io.nextval.server.state.view.CounterInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The position of one series in one period. Only its accounts change.
+ * The position of one series in one period. Immutable except for its accounts.
  *
  * @param key see {@link CounterKeys}
- * @param stamp that of {@link Counters} when the counter was stored; if it differs now, a reader
- *     may share the accounts
+ * @param stamp the stamp of the table in {@link Counters} when the counter was stored; if it
+ *     differs now, a reader may share the accounts
  * @param next another counter with the same key, whose series sorts after this one
  */
 record Counter(

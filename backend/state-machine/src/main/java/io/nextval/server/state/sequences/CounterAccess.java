@@ -48,7 +48,7 @@ public final class CounterAccess {
         CHECK,
         /** Like {@link #CHECK} for a backup, whose load states the position of a new counter. */
         CHECK_LOAD,
-        /** Like {@link #SET}, for a caller that has checked the room, or needs none. */
+        /** Like {@link #SET}, for a caller that has checked the capacity, or is exempt from it. */
         RECOVER
     }
 
@@ -137,7 +137,7 @@ public final class CounterAccess {
                 : null;
     }
 
-    /** Why the sequence may not have so many more counters, of so many bytes; or null. */
+    /** The refusal if these new counters would exceed the budget or quota; otherwise null. */
     @Nullable Answer noRoom(Sequence whole, long count, long bytes, boolean withinQuota) {
         long more = bytes + (whole.counterBytes() == 0 && count > 0 ? HeapBytes.COUNTER_TABLE : 0);
         if (!table.memory().hasRoom(more)) {
@@ -148,7 +148,7 @@ public final class CounterAccess {
                 : null;
     }
 
-    /** The last value that a new counter skips: that of the last step which its range has. */
+    /** The last value that a new counter skips, capped at the last step within its range. */
     static long endOfMargin(SequenceDefinition definition, long skip) {
         long step = definition.increment();
         BigInteger end =

@@ -134,7 +134,7 @@ public final class CounterCommands {
                 });
     }
 
-    /** Checks every position and the room for all, so that no move can fail. */
+    /** Checks every position and the capacity for all of them, so that no move can fail. */
     private @Nullable Answer refusal(
             Sequence sequence, List<AdvanceCounters.Position> positions, Caller caller) {
         SequenceDefinition definition = sequence.definition();

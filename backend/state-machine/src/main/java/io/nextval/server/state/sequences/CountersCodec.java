@@ -15,7 +15,7 @@ import io.nextval.wire.codec.ByteWriter;
  * io.nextval.server.state.snapshot.SnapshotFormat}. Stateless.
  */
 public final class CountersCodec {
-    /** Passes on what was written so far, if it is enough. */
+    /** Passes on the bytes written so far, if there are enough. */
     public interface Flush<E extends Exception> {
         void run() throws E;
     }

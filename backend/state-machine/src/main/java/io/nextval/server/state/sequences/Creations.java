@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes the sequences of a group, one or several at once. Of several, {@link #free} says which can
- * be made without a word, and their names are locked from then on, so that {@link #make} cannot
+ * Creates sequences, singly or as a batch. For a batch, {@link #free} finds those that can be
+ * created without an error or notice. Their names are then locked, so that {@link #make} cannot
  * fail. The applying thread only.
  */
 final class Creations {
@@ -24,7 +24,7 @@ final class Creations {
     private final long nowMillis;
 
     /**
-     * @param owner who owns what is made; 0 for nobody
+     * @param owner the user id that owns the new sequences; 0 for no owner
      */
     Creations(SequenceTable table, long owner, long nowMillis) {
         this.table = table;
@@ -32,19 +32,19 @@ final class Creations {
         this.nowMillis = nowMillis;
     }
 
-    /** Those whose creation would neither fail nor give a notice. */
+    /** Finds the sequences whose creation would neither fail nor give a notice. */
     Finding free(List<NewSequence> sequences) {
         List<Target> free = new ArrayList<>();
         long held = 0;
         long bytes = 0;
-        int room = StateLimits.SEQUENCES_PER_GROUP_MAX - table.size();
+        int capacity = StateLimits.SEQUENCES_PER_GROUP_MAX - table.size();
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
             SequenceDefinition definition = sequence.definition();
             long more = HeapBytes.sequence(name, definition);
             if (table.look(name) == null
                     && table.memory().hasRoom(bytes + more)
-                    && free.size() < room
+                    && free.size() < capacity
                     && table.hasIdsLeft(slot(name))
                     && DefinitionCheck.problemOf(definition) == null
                     && (!definition.ordered() || definition.cache() <= 1)
@@ -57,7 +57,7 @@ final class Creations {
         return new Finding(free.size(), free, List.of(), held);
     }
 
-    /** Makes all of them; one that is there already was made by the same order. */
+    /** Creates all of them. One that already exists was created by the same command. */
     void make(List<NewSequence> sequences) {
         for (NewSequence sequence : sequences) {
             SequenceName name = name(sequence);
@@ -67,7 +67,7 @@ final class Creations {
         }
     }
 
-    /** Makes one; drivers may still have blocks of an earlier one of this name. */
+    /** Creates a sequence, which inherits the unexpired leases of a dropped one with its name. */
     void make(long id, SequenceName name, SequenceDefinition definition) {
         Access access = Access.ownedBy(owner);
         Sequence sequence =

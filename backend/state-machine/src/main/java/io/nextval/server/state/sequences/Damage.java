@@ -43,17 +43,17 @@ public final class Damage {
         this.table = table;
     }
 
-    /** Whether the log had a check, so that commands keep the invariants. Any thread. */
+    /** Whether the log had a check, so that commands keep the invariants. Thread-safe. */
     public boolean enforced() {
         return enforced;
     }
 
-    /** A snapshot says that the log had a check. */
+    /** Called when a snapshot shows that the log had a check. */
     public void setEnforced() {
         enforced = true;
     }
 
-    /** Whether the log should get a {@code CheckSequencesCommand}. Any thread. */
+    /** Whether the log should get a {@code CheckSequencesCommand}. Thread-safe. */
     public boolean wantsCheck() {
         return !enforced || unrecorded;
     }
@@ -98,7 +98,7 @@ public final class Damage {
         }
     }
 
-    /** The sequence is in the table now, with these violations. */
+    /** Registers a sequence that was added to the table or whose violations have changed. */
     void listed(Sequence sequence) {
         if (sequence.violations().isEmpty()) {
             unlisted(sequence);
@@ -114,7 +114,7 @@ public final class Damage {
         }
     }
 
-    /** How many sequences are damaged. Any thread. */
+    /** How many sequences are damaged. Thread-safe. */
     public int count() {
         return count;
     }

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * What applications ask for their database, see {@link ForDatabaseCommand}: with applications of
- * other databases there, a sequence is not dropped, does not go back, and is not made anew. Whoever
- * asks is told so by a notice, since the tools that create schemas would stop at an error. All else
- * is done by {@link SequenceCommands}, refusals too. The applying thread only.
+ * Commands that an application sends on behalf of its database, see {@link ForDatabaseCommand}.
+ * While other databases use a sequence, these commands do not drop it, move it back or recreate it.
+ * They answer with a notice instead, because schema generation tools would stop at an error. {@link
+ * SequenceCommands} handles all other cases, including refusals. The applying thread only.
  */
 public final class DatabaseCommands {
-    private static final String WAY_OUT =
+    private static final String OWNER_HINT =
             "; who owns the sequence does it on a direct connection to the cluster, or with"
                     + " nextval.owner=true in the application's URL";
 
@@ -40,7 +40,7 @@ public final class DatabaseCommands {
         this.commands = commands;
     }
 
-    /** Notes that a database draws from a sequence; whoever may draw may say so. */
+    /** Records that a database draws from a sequence. Requires the privilege to draw. */
     public Answer use(UseSequenceCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
@@ -74,9 +74,7 @@ public final class DatabaseCommands {
         return drop((DropSequenceCommand) asked.command(), database, caller, nowMillis);
     }
 
-    /**
-     * Creates the sequence; if it is there with this definition, the application has what it wants.
-     */
+    /** Creates the sequence. Also succeeds if other databases use it with the same definition. */
     private Answer create(
             CreateSequenceCommand create, String database, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(create.schema(), create.name());
@@ -99,7 +97,7 @@ public final class DatabaseCommands {
                                         create.schemaId()),
                         caller,
                         nowMillis);
-        if (told(answer) instanceof Answer.Done) {
+        if (unwrapped(answer) instanceof Answer.Done) {
             boolean drawn = there != null && isDrawn(there);
             note(name, database, drawn, nowMillis);
         }
@@ -110,7 +108,7 @@ public final class DatabaseCommands {
         return sequence.counters() == null ? sequence.isCalled() : sequence.isUsed();
     }
 
-    private static Answer told(Answer answer) {
+    private static Answer unwrapped(Answer answer) {
         return answer instanceof Answer.Held held ? held.answer() : answer;
     }
 
@@ -136,7 +134,7 @@ public final class DatabaseCommands {
         return commands.alter(alter, caller, nowMillis);
     }
 
-    /** Answers without the value, as a command. */
+    /** Runs setval, but answers like a DDL statement, without the value. */
     private Answer set(SetValueCommand set, String database, Caller caller, long nowMillis) {
         Sequence sequence = available(set.schema(), set.name());
         if (sequence != null && caller.may(Privileges.UPDATE, sequence.access())) {
@@ -188,7 +186,7 @@ public final class DatabaseCommands {
         return table.databases().others(sequence.name(), database, isDrawn(sequence), nowMillis);
     }
 
-    /** Whether the next number would be one that was handed out, or is before such a one. */
+    /** Whether the new position would move the next number back. */
     private static boolean isBack(
             Sequence sequence, long increment, long lastValue, boolean isCalled) {
         long now = sequence.definition().increment();
@@ -198,7 +196,10 @@ public final class DatabaseCommands {
         return now > 0 ? order < 0 : order > 0;
     }
 
-    /** Whether numbers come into the room between two that applications may use by themselves. */
+    /**
+     * Whether the step shrinks or reverses. The sequence would then issue numbers from the gaps
+     * between two draws, which applications may use locally.
+     */
     private static boolean isCloser(long now, long then) {
         return now > 0 ? then < now : then > now;
     }
@@ -211,7 +212,7 @@ public final class DatabaseCommands {
                         + done
                         + ": "
                         + others
-                        + WAY_OUT;
+                        + OWNER_HINT;
         return new Answer.Done(List.of(new NoticeText(Answer.KEPT, text)));
     }
 }

@@ -17,25 +17,25 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * For which databases applications draw from the sequences of a group, by the sequence's name. The
- * applying thread only, except where a method says that any thread may call it.
+ * Records which databases' applications draw from each sequence name of a group. The applying
+ * thread only, except for methods marked thread-safe.
  *
- * <p>A name keeps its databases when its sequence is dropped: their applications go on drawing from
- * the next one of that name, and say so anew only now and then. What is forgotten is always what
- * was not seen for the longest time. Of a name that had to be forgotten as a whole, nobody can say
- * whether it comes back, so for a while every name may have users that are not known.
+ * <p>A name keeps its databases when its sequence is dropped, because their applications will draw
+ * from the next sequence of that name, and report their use only occasionally. Eviction removes the
+ * least recently seen entries. An evicted name cannot be recognised when it returns, so until its
+ * entries would have expired, every name counts as possibly having unknown databases.
  */
 public final class Databases {
-    /** In the place of databases that drew before anybody said for which one. */
+    /** Stands for the databases that drew from a sequence before any was recorded. */
     private static final String UNKNOWN = "";
 
-    /** A {@link Use} and its place in a list. */
+    /** The size of a {@link Use} and its slot in a list. */
     private static final int USE_BYTES = 32;
 
-    /** A database, and when it was last said to draw, in log time. */
+    /** A database, and the log time at which it last reported a draw. */
     record Use(String database, long seenMillis) {}
 
-    /** By name, each list and the whole with what was seen longest ago first. */
+    /** The map and each list are ordered with the least recently seen first. */
     private final LinkedHashMap<SequenceName, List<Use>> byName = new LinkedHashMap<>();
 
     private int uses;
@@ -44,8 +44,8 @@ public final class Databases {
     private volatile boolean empty = true;
 
     /**
-     * @param drawn whether the sequence has given a number to anybody
-     * @param bytesMax beyond it, older names give way so that the memory does not grow
+     * @param drawn whether the sequence has issued any number
+     * @param bytesMax beyond this size, older names are evicted so that the memory does not grow
      */
     void add(SequenceName name, String database, boolean drawn, long nowMillis, long bytesMax) {
         long allowed = Math.max(heapBytes, bytesMax);
@@ -67,7 +67,7 @@ public final class Databases {
         }
     }
 
-    /** Puts a name at the end; its uses are in their order. */
+    /** Appends a name as the most recently seen. Its uses must be in order. */
     void put(SequenceName name, List<Use> known) {
         byName.put(name, Collections.unmodifiableList(known));
         uses += known.size();
@@ -99,9 +99,9 @@ public final class Databases {
     }
 
     /**
-     * That others than this database draw from the sequence, in words; null if nobody does.
+     * Describes the other databases that may draw from the sequence; null if there are none.
      *
-     * @param drawn whether the sequence has given a number to anybody
+     * @param drawn whether the sequence has issued any number
      */
     @Nullable String others(SequenceName name, String database, boolean drawn, long nowMillis) {
         List<Use> known = byName.getOrDefault(name, List.of());
@@ -124,7 +124,7 @@ public final class Databases {
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public boolean isEmpty() {
         return empty;
     }
@@ -134,7 +134,7 @@ public final class Databases {
         return byName.entrySet();
     }
 
-    /** What the names and their databases count in {@link HeapBytes}. */
+    /** The size of the names and their databases, by {@link HeapBytes}. */
     long heapBytes() {
         return heapBytes;
     }
@@ -151,7 +151,7 @@ public final class Databases {
         return uses;
     }
 
-    /** Until when a name may have users that were forgotten, in log time; 0 if none were. */
+    /** The log time until which any name may have evicted databases; 0 if none were evicted. */
     long forgottenUntilMillis() {
         return forgottenUntilMillis;
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** For which databases sequences are drawn from in a snapshot, see {@link SnapshotFormat}. */
+/** The {@link Databases} in a snapshot, see {@link SnapshotFormat}. */
 final class DatabasesCodec {
     private DatabasesCodec() {}
 
@@ -42,7 +42,7 @@ final class DatabasesCodec {
             String schema = in.readText(CommandLimits.NAME_BYTES_MAX, "schema of a used name");
             String name = in.readText(CommandLimits.NAME_BYTES_MAX, "used name");
             SequenceName used = new SequenceName(schema, name);
-            in.require(names.add(used), "databases of " + used.display() + " are there twice,");
+            in.require(names.add(used), "databases of " + used.display() + " are listed twice");
             List<Databases.Use> uses = uses(in, logTimeMillis);
             long seen = uses.get(uses.size() - 1).seenMillis();
             in.require(seen >= before, "used names out of order");

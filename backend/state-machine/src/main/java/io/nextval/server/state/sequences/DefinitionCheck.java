@@ -5,7 +5,7 @@ import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
-/** What is wrong with a sequence's definition, in PostgreSQL's words and order. Stateless. */
+/** Validates a sequence's definition, with PostgreSQL's messages and order. Stateless. */
 final class DefinitionCheck {
     private DefinitionCheck() {}
 
@@ -24,7 +24,7 @@ final class DefinitionCheck {
         return d.numbering().problem(d);
     }
 
-    /** The part of {@link #problemOf} that comes before the value where the sequence stands. */
+    /** The checks of {@link #problemOf} that precede the check of the current value. */
     static @Nullable String problemOfRange(SequenceDefinition d) {
         DataType type = d.dataType();
         if (d.increment() == 0) {

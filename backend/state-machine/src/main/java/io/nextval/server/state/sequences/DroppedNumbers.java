@@ -19,23 +19,23 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * How far the sequences of a group were that were dropped lately, by name. Whoever creates one of
- * the same name is told, and how to go on behind the numbers that there are. The applying thread
- * only, except where a method says that any thread may call it.
+ * The last values of recently dropped sequences, by name. Creating a sequence with the same name
+ * gives a notice that says how to continue after the issued numbers. The applying thread only,
+ * except for methods marked thread-safe.
  *
- * <p>Nodes of the first release remember nothing, so a group begins to only when an entry of its
- * log says so.
+ * <p>Nodes of the first release do not record these values, so a group starts to record them only
+ * after a log entry enables it.
  */
 public final class DroppedNumbers {
     /**
-     * The farthest number of the sequences that had a name.
+     * The furthest number that any sequence with this name reached.
      *
-     * @param increment that of the sequence that gave it
-     * @param droppedMillis when the last of them was dropped, in log time
+     * @param increment the increment of the sequence that reached it
+     * @param droppedMillis when the last of these sequences was dropped, in log time
      */
     record Reached(long lastValue, long increment, long droppedMillis) {
 
-        /** The farther one of both, dropped now; this one if they went different ways. */
+        /** The further of the two, with this drop time; this one if their directions differ. */
         private Reached orFarther(Reached before) {
             boolean farther =
                     increment > 0 ? before.lastValue > lastValue : before.lastValue < lastValue;
@@ -48,8 +48,8 @@ public final class DroppedNumbers {
             return increment > 0 == otherIncrement > 0;
         }
 
-        /** So many steps behind it, whichever way it went. */
-        private BigInteger behind(BigInteger distance) {
+        /** The number at this distance after the last value, in the sequence's direction. */
+        private BigInteger after(BigInteger distance) {
             BigInteger last = BigInteger.valueOf(lastValue);
             return increment > 0 ? last.add(distance) : last.subtract(distance);
         }
@@ -61,19 +61,19 @@ public final class DroppedNumbers {
     private volatile boolean remembers;
     private long heapBytes;
 
-    /** Begins to remember. */
+    /** Enables recording. */
     public void remember() {
         remembers = true;
     }
 
-    /** Whether it has begun to remember. Any thread. */
+    /** Whether recording is enabled. Thread-safe. */
     public boolean remembers() {
         return remembers;
     }
 
     /**
-     * @param bytesMax beyond it, older names give way so that the memory does not grow
-     * @param thorough false to see only a last value that was issued, as release 0.2.0 did
+     * @param bytesMax beyond this size, older names are evicted so that the memory does not grow
+     * @param thorough false to record only a last value that was issued, as release 0.2.0 did
      */
     void add(Sequence dropped, boolean thorough, long nowMillis, long bytesMax) {
         Long reached =
@@ -138,7 +138,7 @@ public final class DroppedNumbers {
         return removed;
     }
 
-    /** What the names count in {@link HeapBytes}. */
+    /** The size of the names, by {@link HeapBytes}. */
     long heapBytes() {
         return heapBytes;
     }
@@ -147,7 +147,7 @@ public final class DroppedNumbers {
         return HeapBytes.NAMED_ENTRY + HeapBytes.characters(name);
     }
 
-    /** Forgets what was dropped too long ago. */
+    /** Removes the entries whose retention time has passed. */
     public void forget(long nowMillis) {
         while (!byName.isEmpty()) {
             Map.Entry<SequenceName, Reached> oldest = byName.entrySet().iterator().next();
@@ -175,7 +175,7 @@ public final class DroppedNumbers {
         }
         BigInteger start = BigInteger.valueOf(created.start());
         BigInteger step = BigInteger.valueOf(reached.increment()).abs();
-        int order = start.compareTo(reached.behind(step));
+        int order = start.compareTo(reached.after(step));
         if (reached.increment() > 0 ? order >= 0 : order <= 0) {
             return null;
         }
@@ -190,8 +190,8 @@ public final class DroppedNumbers {
                             + reached.lastValue()
                             + "; to continue from there, set them with ALTER SEQUENCE … ADVANCE COUNTERS");
         }
-        // An application may use all numbers between two, so the longer step keeps them apart.
-        BigInteger next = reached.behind(step.max(BigInteger.valueOf(created.increment()).abs()));
+        // An application may use all numbers between two draws, so skip the longer step.
+        BigInteger next = reached.after(step.max(BigInteger.valueOf(created.increment()).abs()));
         boolean possible =
                 next.compareTo(BigInteger.valueOf(created.minValue())) >= 0
                         && next.compareTo(BigInteger.valueOf(created.maxValue())) <= 0;

@@ -7,7 +7,7 @@ import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
-/** How far dropped sequences were in a snapshot, see {@link SnapshotFormat}. Stateless. */
+/** The {@link DroppedNumbers} in a snapshot, see {@link SnapshotFormat}. Stateless. */
 final class DroppedNumbersCodec {
     private DroppedNumbersCodec() {}
 
@@ -30,7 +30,9 @@ final class DroppedNumbersCodec {
             numbers.remember();
         }
         int count = in.readCount(StateLimits.DROPPED_NUMBERS_MAX, 5, "dropped sequence count");
-        in.require(count == 0 || numbers.remembers(), "dropped sequences that nobody remembers,");
+        in.require(
+                count == 0 || numbers.remembers(),
+                "dropped sequences in a group that does not record them");
         long before = 0;
         for (int i = 0; i < count; i++) {
             SequenceName name = new SequenceName(text(in), text(in));
@@ -44,7 +46,7 @@ final class DroppedNumbersCodec {
                             && numbers.put(
                                     name,
                                     new DroppedNumbers.Reached(lastValue, increment, dropped)),
-                    "dropped sequence " + name.display() + " is misplaced,");
+                    "dropped sequence " + name.display() + " is invalid or out of order");
             before = dropped;
         }
     }

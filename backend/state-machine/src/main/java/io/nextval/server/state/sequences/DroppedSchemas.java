@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The ids of the schemas that were dropped, as runs of neighbours. Ids are never used again, and
- * between two runs there is at least one schema that exists, so there are never many runs. The
- * applying thread only.
+ * The ids of dropped schemas, as runs of consecutive ids. Ids are never reused, and at least one
+ * existing schema lies between two runs, so the number of runs is bounded. The applying thread
+ * only.
  */
 final class DroppedSchemas {
     private final TreeMap<Long, Long> lastByFirst = new TreeMap<>();

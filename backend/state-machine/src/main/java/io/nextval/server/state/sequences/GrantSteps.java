@@ -17,12 +17,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 
 /**
- * A group's part of a GRANT or REVOKE on several sequences. What {@link #find} finds stays true
- * until {@link #apply}, since nothing but numbers can be had of what is locked, and room for the
- * grants is set aside. The applying thread only.
+ * A group's part of a GRANT or REVOKE on several sequences. The result of {@link #find} stays valid
+ * until {@link #apply}, because locked sequences allow only draws, and capacity for the grants is
+ * reserved. The applying thread only.
  */
 final class GrantSteps {
-    /** What a GRANT does with a sequence, which depends on who asks. */
+    /** The effect of a GRANT or REVOKE on one sequence, which depends on the caller. */
     private enum Fate {
         CHANGED,
         /** The user may not change it, but has some privilege: a warning, as in PostgreSQL. */
@@ -35,7 +35,7 @@ final class GrantSteps {
     private final long userId;
 
     /**
-     * @param userId who must own the sequences, 0 if nobody needs to
+     * @param userId the user who must own the sequences; 0 for no check
      */
     GrantSteps(SequenceTable table, GrantChange change, long userId) {
         this.table = table;
@@ -50,7 +50,7 @@ final class GrantSteps {
         return access.allows(userId, Privileges.ON_SEQUENCE) ? Fate.PASSED_OVER : Fate.DENIED;
     }
 
-    /** On sequences that were named, each with its name. */
+    /** Prepares the change for sequences that the statement lists by name. */
     Finding named(List<Target> targets, long nowMillis) {
         List<Target> missing = new ArrayList<>();
         List<Sequence> existing = new ArrayList<>();
@@ -72,7 +72,7 @@ final class GrantSteps {
                 found.limit);
     }
 
-    /** On all that there are in schemas. */
+    /** Prepares the change for all sequences of some schemas. */
     Finding all(Collection<Sequence> sequences, long nowMillis) {
         Found found = find(sequences, nowMillis);
         return new Finding(
@@ -94,7 +94,8 @@ final class GrantSteps {
     private Found find(Collection<Sequence> sequences, long nowMillis) {
         Found found = new Found();
         SequenceName tooMany = null;
-        long more = 0; // and not less what others give back, which may come later than this
+        // Removed grants are not subtracted, because additions may be applied before them.
+        long more = 0;
         for (Sequence sequence : sequences) {
             Access access = sequence.access();
             switch (fate(access)) {
@@ -125,12 +126,12 @@ final class GrantSteps {
         return found;
     }
 
-    /** Sets room aside again for what was found before a snapshot was made. */
+    /** Reserves capacity for the change. Also needed after a restore, as snapshots omit it. */
     void reserve(Collection<Sequence> sequences) {
         find(sequences, 0);
     }
 
-    /** Changes what the user may change. */
+    /** Applies the change to the sequences that the user may change. */
     void apply(Collection<Sequence> sequences) {
         table.reserveGrants(0);
         for (Sequence sequence : sequences) {
@@ -138,7 +139,7 @@ final class GrantSteps {
                 Access changed = sequence.access().changed(change, Privileges.ON_SEQUENCE);
                 if (changed == null || !table.access(sequence, changed)) {
                     throw new BrokenStateException(
-                            "no room for the grants on " + sequence.name() + " that was set aside");
+                            "the grants on " + sequence.name() + " exceed the reserved capacity");
                 }
             }
         }

@@ -34,9 +34,10 @@ public final class KeyCommands {
     }
 
     /**
-     * The number of a key: the one that it got in this history of the sequence, or else the next.
+     * Returns the number that an idempotency key has in the sequence's current history, or draws
+     * the next one.
      *
-     * @param asCode whether the number is answered with its text
+     * @param asCode whether the answer includes the formatted text
      */
     public Answer numberFor(
             NumberForCommand command, CounterChoice choice, boolean asCode, long nowMillis) {

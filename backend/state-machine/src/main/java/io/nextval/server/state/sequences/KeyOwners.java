@@ -35,7 +35,7 @@ public final class KeyOwners implements Keys.Owners {
         this.table = table;
     }
 
-    /** The sequence's keys belong to this history from now on; false if another one's do. */
+    /** Assigns this history to the sequence; false if another sequence already had it. */
     boolean begin(Sequence sequence, int history) {
         sequence.setKeyHistory(history);
         return !ids.put(history, sequence.id());
@@ -125,8 +125,8 @@ public final class KeyOwners implements Keys.Owners {
     }
 
     /**
-     * Gives the keys in accounts their numbers back, as far as there is room: older versions forgot
-     * them by expiry and setval. A key that has two accounts keeps the later number.
+     * Gives the keys in accounts their numbers back, as far as the capacity allows: older versions
+     * forgot them by expiry and setval. A key that has two accounts keeps the later number.
      */
     public void restoreFromAccounts(long nowMillis) {
         List<Long> withAccounts = new ArrayList<>();

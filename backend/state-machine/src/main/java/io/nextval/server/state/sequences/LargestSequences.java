@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the sequences of a group that use most memory. Made by the applying thread; {@link #find}
- * is for any one thread.
+ * Finds the sequences of a group that use most memory. Created on the applying thread; {@link
+ * #find} may run on another.
  */
 public final class LargestSequences {
     private final PagedTable.View<Sequence> sequences;

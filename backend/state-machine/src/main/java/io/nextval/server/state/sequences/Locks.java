@@ -15,12 +15,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a group has locked for the one task that is under way, which tasks are over, and which
- * schemas were dropped. The applying thread only.
+ * The locks that a group holds for the running task, the last finished task, and the ids of dropped
+ * schemas. The applying thread only.
  *
- * <p>A name is locked whether or not there is a sequence of that name, so that what a task found
- * stays true until it is finished. Tasks come one after the other in the order of their ids, so one
- * number says which are over: whatever an older one still sends is a repetition that came late.
+ * <p>A name is locked whether or not a sequence has it, so that the task's findings stay true until
+ * it finishes. Tasks run one at a time in the order of their ids, so one id says which have
+ * finished. A step of an older task is a delayed duplicate.
  */
 public final class Locks {
     private final TreeSet<SequenceName> names = new TreeSet<>();
@@ -30,19 +30,19 @@ public final class Locks {
     /** The task that holds the locks, 0 if there is none. */
     private long task;
 
-    /** All tasks up to this one are over here. */
+    /** All tasks up to this id have finished in this group. */
     private long finishedTask;
 
     /** The slots that the task takes away from this group, else null. */
     private Task.@Nullable MoveSlots frozen;
 
-    /** What the task changes if it is about privileges, else null. */
+    /** The change of privileges that the task makes; null for other tasks. */
     private @Nullable Granting granting;
 
     /**
      * A change of privileges that holds locks.
      *
-     * @param userId who must own the sequences, 0 if nobody needs to
+     * @param userId the user who must own the sequences; 0 for no check
      */
     record Granting(GrantChange change, long userId) {}
 
@@ -86,12 +86,12 @@ public final class Locks {
                         || (frozen != null && frozen.has(Slots.of(name.schema(), name.name()))));
     }
 
-    /** Whether no numbers can be had of what is locked. A change of privileges lets them go on. */
+    /** Whether the locks block draws. Those of a GRANT or REVOKE do not. */
     boolean stopDraws() {
         return task != 0 && granting == null;
     }
 
-    /** Whether drivers can reserve nothing more; under a REVOKE they could use it after it. */
+    /** Whether the locks block new leases. Those of a REVOKE do, as a lease could outlast it. */
     boolean stopReservations() {
         return task != 0 && (granting == null || granting.change().revoke());
     }

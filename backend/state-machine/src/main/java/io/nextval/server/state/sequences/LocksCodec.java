@@ -47,7 +47,7 @@ public final class LocksCodec {
         List<SchemaRef> schemas = TaskCodec.readSchemas(in);
         in.require(
                 task == 0 ? names.isEmpty() && schemas.isEmpty() : task > locks.finishedTask(),
-                "locks of a task that is over,");
+                "locks of a finished task");
         checkNames(in, names, table);
         for (int i = 1; i < schemas.size(); i++) {
             in.require(
@@ -84,7 +84,7 @@ public final class LocksCodec {
             long last = in.readUpTo(Long.MAX_VALUE - 2, "last dropped schema");
             in.require(first >= free && first <= last, "dropped schemas out of order");
             locks.dropped().addRun(first, last);
-            free = last + 2; // a neighbour would have been part of the same run
+            free = last + 2; // an adjacent id would be part of the same run
         }
     }
 }

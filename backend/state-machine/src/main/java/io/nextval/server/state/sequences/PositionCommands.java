@@ -129,9 +129,9 @@ public final class PositionCommands {
         Grid ahead = sequence.ahead();
         Long last = ahead == null ? null : ahead.upTo(value);
         if (last != null) {
-            if (damaged) { // a repair cannot be refused halfway, so it needs no room
+            if (damaged) { // a repair cannot be refused halfway, so it ignores the limits
                 Skips.put(table, sequence, last, true, reason);
-            } else if (definition.loading()) { // its accounts are still to come
+            } else if (definition.loading()) { // its accounts are loaded later
                 refusal = Skips.recordIfBegun(table, sequence, last, true, reason);
             } else {
                 refusal = Skips.record(table, sequence, last, true, reason);
@@ -162,8 +162,8 @@ public final class PositionCommands {
     }
 
     /**
-     * Moves a sequence or counter for a recovery, which keeps its keys and needs no room. Accounts
-     * that are out of order stay as they are, for the owner to inspect.
+     * Moves a sequence or counter for a recovery, which keeps its keys and ignores the limits.
+     * Accounts that are out of order stay as they are, for the owner to inspect.
      */
     public Answer moveOn(Sequence sequence, long value, boolean called, String reason) {
         if (Damage.of(sequence) != null) {

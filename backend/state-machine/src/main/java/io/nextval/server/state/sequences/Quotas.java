@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * Keeps one sequence from taking the room of all others. Stateless; the applying thread only.
+ * Keeps one sequence from using up the capacity that all others need. Stateless; the applying
+ * thread only.
  *
  * <p>A {@link Quota} that a superuser has set is a count. By default a sequence may grow as long as
  * an eighth of its own size stays free: in the memory budget, and in its group's limits on keys and
- * accounts. So the largest sequence stops first, at 8/9 of the room, and smaller ones go on.
+ * accounts. So the largest sequence stops first, at 8/9 of the capacity, and smaller ones go on.
  */
 final class Quotas {
     private static final int RESERVE_PART = 8;
@@ -44,7 +45,7 @@ final class Quotas {
                 });
     }
 
-    /** Why the sequence may not have so many more keys, and accounts of so many bytes; or null. */
+    /** The refusal if these keys and accounts would exceed the sequence's quota; otherwise null. */
     static @Nullable Answer refusal(
             SequenceTable table, Sequence sequence, long keys, long accounts, long accountBytes) {
         if (!table.stamped()) {
@@ -105,7 +106,7 @@ final class Quotas {
         return StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX - table.accountBook().heapBytes();
     }
 
-    /** Why the sequence may not have so many more counters, of so many bytes; or null. */
+    /** The refusal if these counters would exceed the sequence's quota; otherwise null. */
     static @Nullable Answer refusalOfCounters(
             SequenceTable table, Sequence sequence, long more, long bytes) {
         Counters counters = Objects.requireNonNull(sequence.counters());

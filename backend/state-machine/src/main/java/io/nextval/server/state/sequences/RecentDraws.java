@@ -3,16 +3,16 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.state.GroupState;
 
 /**
- * How many numbers were drawn from a sequence lately, by hours and days of log time; blocks of
- * CACHE count when they are reserved. The applying thread only.
+ * Counts the recent draws of one sequence, per hour and day of log time. A CACHE block counts when
+ * it is reserved. The applying thread only.
  *
- * <p>There may be a million of these, and each draw comes by, so there are four counters, and only
- * the first is touched while the hour is the same. What is read is a sliding window: the present
- * hour, and the part of the one before that is less than an hour ago; and so with days. Counters
- * stop at 2^63 − 1.
+ * <p>A group may have a million instances, and every draw updates one. So there are only four
+ * counters, and only the first changes within an hour. A read approximates a sliding window: the
+ * current hour, plus the fraction of the previous hour that is less than an hour ago; likewise for
+ * days. Counters saturate at 2^63 − 1.
  *
- * <p>Nothing here depends on when it is read, so that members with the same log have the same
- * bytes, see {@link GroupState#snapshot}.
+ * <p>Reading changes nothing, so replicas with the same log have identical snapshots, see {@link
+ * GroupState#snapshot}.
  */
 final class RecentDraws {
     private static final long HOUR_MILLIS = 3_600_000;
@@ -25,7 +25,7 @@ final class RecentDraws {
     private long inHour;
     private long inHourBefore;
 
-    /** In the day of {@link #hour}, up to that hour. */
+    /** Draws in the day of {@link #hour}, before that hour. */
     private long earlierInDay;
 
     private long inDayBefore;
@@ -34,7 +34,7 @@ final class RecentDraws {
         this.hour = hour;
     }
 
-    /** As they were written to a snapshot. */
+    /** Restores the counters from a snapshot. */
     RecentDraws(int hour, long inHour, long inHourBefore, long earlierInDay, long inDayBefore) {
         this.hour = hour;
         this.inHour = inHour;
@@ -43,7 +43,7 @@ final class RecentDraws {
         this.inDayBefore = inDayBefore;
     }
 
-    /** About the same counts for a group with another log time. */
+    /** Approximately the same counts, converted to another group's log time. */
     RecentDraws shifted(long fromMillis, long toMillis) {
         long lastHour = inLastHour(fromMillis);
         return new RecentDraws(
@@ -54,7 +54,7 @@ final class RecentDraws {
         return new RecentDraws(hour, inHour, inHourBefore, earlierInDay, inDayBefore);
     }
 
-    /** The hour at a time; the last one there is, 245,000 years on, does not end. */
+    /** The hour that contains a log time. Saturates after 245,000 years. */
     static int hourOf(long millis) {
         return (int) Math.min(millis / HOUR_MILLIS, Integer.MAX_VALUE);
     }
@@ -100,7 +100,7 @@ final class RecentDraws {
         return sum(now, Math.round(before * counts));
     }
 
-    /** Whether the last draw is so long ago that it counts no more, now and for ever. */
+    /** Whether the last draw has left both windows, so that all counts stay 0. */
     boolean isOver(long nowMillis) {
         return hourOf(nowMillis) / DAY_HOURS - hour / DAY_HOURS > 1;
     }

@@ -7,8 +7,8 @@ import io.nextval.wire.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was drawn lately in a snapshot, see {@link SnapshotFormat}. What counts no more is left out,
- * so a member that was restored has the same bytes as one that was not. Stateless.
+ * The {@link RecentDraws} in a snapshot, see {@link SnapshotFormat}. Expired counts are omitted, so
+ * that a restored replica writes the same bytes as the others. Stateless.
  */
 final class RecentDrawsCodec {
     private RecentDrawsCodec() {}
@@ -33,7 +33,7 @@ final class RecentDrawsCodec {
         int hour = now - (int) in.readUpTo(now, "hours since the last draw");
         RecentDraws draws =
                 new RecentDraws(hour, counter(in), counter(in), counter(in), counter(in));
-        in.require(!draws.isOver(logTimeMillis), "draws that do not count any more");
+        in.require(!draws.isOver(logTimeMillis), "expired draw counts");
         return draws;
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Iterator;
 
-/** See {@link io.nextval.server.state.view.CounterReader#listRepaired}. Any thread. */
+/** See {@link io.nextval.server.state.view.CounterReader#listRepaired}. Thread-safe. */
 record RepairedCounters(SequenceInfo sequence, Counters counters) implements CounterList {
 
     @Override

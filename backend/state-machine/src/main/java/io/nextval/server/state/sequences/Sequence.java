@@ -23,11 +23,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /**
- * One sequence and its place in it, by PostgreSQL's rules: {@code lastValue} is the next value
- * while {@code isCalled} is false, and the last one handed out from then on. The applying thread
- * only.
+ * One sequence and its position, by PostgreSQL's rules: {@code lastValue} is the next value while
+ * {@code isCalled} is false, and the last one issued from then on. The applying thread only.
  *
- * <p>A grant of any length takes the same time. Why the arithmetic is exact at the ends of 64 bits:
+ * <p>A draw of any length takes constant time. Why the arithmetic is exact at the ends of 64 bits:
  *
  * <ul>
  *   <li>{@code lastValue} is within min…max, so its distance to either is below 2^64 and the
@@ -56,17 +55,17 @@ public final class Sequence implements Cloneable {
     private long lastValue;
     private boolean isCalled;
 
-    /** How often its definition or place was changed from outside. */
+    /** How often its definition or position was changed other than by a draw. */
     private long epoch;
 
     private @Nullable String comment;
 
     private Access access;
 
-    /** Until when drivers may hand out what they reserved, in log time; 0 if never. */
+    /** The log time at which the last lease expires; 0 if there never was one. */
     private long blockUntilMillis;
 
-    /** Whether a task that is under way may drop this sequence. */
+    /** Whether the running task may drop or move this sequence, which blocks draws by id. */
     private boolean locked;
 
     /** The number of the history that its keys belong to; 0 while it has none. */
@@ -92,10 +91,10 @@ public final class Sequence implements Cloneable {
     /** See {@link Damage}. */
     private List<Violation> violations = List.of();
 
-    /** That of the table when it got this object, see {@link SequenceTable#find(long)}. */
+    /** The table's stamp when it stored this object, see {@link SequenceTable#find(long)}. */
     private int stamp;
 
-    /** A sequence of which nothing was reserved. */
+    /** Creates a sequence without leases. */
     Sequence(
             long id,
             SequenceName name,
@@ -255,7 +254,7 @@ public final class Sequence implements Cloneable {
         return all != null ? all.accountCount() : accounts == null ? 0 : accounts.count();
     }
 
-    /** What those take of the memory budget. */
+    /** The size of those accounts, for the memory budget. */
     long accountBytes() {
         Counters all = whole().counters;
         return all != null ? all.accountBytes() : accounts == null ? 0 : accounts.heapBytes();
@@ -285,7 +284,7 @@ public final class Sequence implements Cloneable {
         stamp = now;
     }
 
-    /** The same sequence once more, which does not change with this one. */
+    /** A copy that the applying thread may change while views keep reading the original. */
     @Override
     protected Sequence clone() {
         Sequence copy = shallowCopy();
@@ -303,12 +302,12 @@ public final class Sequence implements Cloneable {
         }
     }
 
-    /** For how long, from now on, drivers may hand out what they reserved. */
+    /** The time from now until the last lease expires. */
     long heldFor(long nowMillis) {
         return Math.max(0, blockUntilMillis - nowMillis);
     }
 
-    /** The same sequence with another definition and place. */
+    /** The same sequence with another definition and position. */
     Sequence altered(Alteration to) {
         Sequence altered =
                 new Sequence(
@@ -358,7 +357,7 @@ public final class Sequence implements Cloneable {
         return definition.cache() > 1 && !definition.ordered();
     }
 
-    /** Whether the sequence has passed a number, so that it does not give it again by itself. */
+    /** Whether the sequence has passed a number, so that no draw issues it; true with CYCLE. */
     boolean isBehind(long number) {
         return definition.cycle() || Invariants.hasPassed(lastValue, isCalled, increment, number);
     }
@@ -389,7 +388,7 @@ public final class Sequence implements Cloneable {
         return new Answer.Granted(id, value, 1, 0, null);
     }
 
-    /** What became of its numbers; null if it keeps no accounts. */
+    /** Its accounts; null if it keeps none, or has counters. */
     public @Nullable Accounts accounts() {
         return accounts;
     }
@@ -407,8 +406,8 @@ public final class Sequence implements Cloneable {
     }
 
     /**
-     * Whether this is the last quarter of a run that is not followed by another: a quick look, on
-     * each draw, at whether {@link NumbersLeft#markPassed} may say anything.
+     * Whether a sequence without CYCLE is in the last quarter of its range. This cheap test runs on
+     * every draw, so that {@link NumbersLeft#markPassed} runs only near the end.
      */
     boolean nearsEnd() {
         long left = increment < 0 ? lastValue - limit : limit - lastValue;
@@ -416,7 +415,7 @@ public final class Sequence implements Cloneable {
         return Long.compareUnsigned(left, all >>> 2) <= 0 && !definition.cycle();
     }
 
-    /** The sequence as it stands, with what was drawn up to this log time. */
+    /** A view of the sequence, with its draw rates as of this log time. */
     public SequenceInfo info(long nowMillis) {
         return new SequenceInfo(
                 id,
@@ -451,9 +450,9 @@ public final class Sequence implements Cloneable {
     }
 
     /**
-     * Sets values aside for a driver: what is left of the run, at most {@code count}. Nothing if
-     * the sequence is served strictly: nobody may be waiting, and a number that nobody gets would
-     * be missing.
+     * Reserves a block for a driver: the rest of the run, at most {@code count} values. A strict
+     * sequence reserves nothing, because no caller may be waiting for the values, and unused ones
+     * would leave a gap.
      *
      * @param hour as for {@link #draw}
      */
@@ -474,8 +473,8 @@ public final class Sequence implements Cloneable {
     }
 
     /**
-     * Hands out values like {@link #next}, and with them the hint that values may be reserved if
-     * that is so. What goes over the end of a cycle, or was asked for as a whole, is told without.
+     * Issues values like {@link #next}. For a CACHE sequence, the answer also tells the driver that
+     * it may reserve blocks, unless the draw wraps around or takes several values atomically.
      *
      * @param hour of log time, see {@link RecentDraws}; -1 if draws are not counted
      */
@@ -505,7 +504,7 @@ public final class Sequence implements Cloneable {
     }
 
     /**
-     * Hands out {@code count} values, or what is left unless {@code atomic}; a sequence that cycles
+     * Issues {@code count} values, or what is left unless {@code atomic}; a sequence that cycles
      * always has enough.
      */
     Answer next(long count, boolean atomic) {
@@ -513,7 +512,7 @@ public final class Sequence implements Cloneable {
             return SequenceRefusals.badCount(count);
         }
         long first;
-        long after; // how many more fit into the same run behind the first, unsigned
+        long after; // values left in the run after the first, unsigned
         if (!isCalled) {
             first = lastValue;
             after = stepsFrom(lastValue);
@@ -538,9 +537,9 @@ public final class Sequence implements Cloneable {
         return atomic ? exhausted() : grant(first, after + 1);
     }
 
-    /** Hands out {@code count} values, or those that are left before the run ends. */
+    /** Issues {@code count} values, or those that are left before the run ends. */
     private Answer nextRun(long count) {
-        long after; // how many more fit into the same run behind the first, unsigned
+        long after; // values left in the run after the first, unsigned
         if (!isCalled) {
             after = stepsFrom(lastValue);
         } else {
@@ -562,9 +561,9 @@ public final class Sequence implements Cloneable {
     }
 
     /**
-     * A grant that goes over the end at least once; {@code firstRun} is below {@code count} here. A
-     * cycle of more than 2^63 − 1 values is said to have that many: no grant is long enough to
-     * reach the end of it, so the two cannot be told apart.
+     * A draw that wraps around at least once, so {@code firstRun} is below {@code count}. A cycle
+     * of more than 2^63 − 1 values is reported with that length: no draw is long enough to reach
+     * its end, so the result is the same.
      */
     private Answer wrappingGrant(long first, long firstRun, long count) {
         long cycleSteps = stepsFrom(restart);

@@ -37,12 +37,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the clients of a sequencer group ask of its sequences, by PostgreSQL's rules and with its
- * order of checks: is it here, is it there, may they. The applying thread only.
+ * The commands on single sequences, by PostgreSQL's rules and in its order of checks: the group
+ * owns the slot, the sequence exists, the caller has the privilege. The applying thread only.
  *
- * <p>What changes a sequence under its drivers' hands, ALTER, DROP, REVOKE and another owner, is
- * answered when nothing is left that they reserved before, see {@link Answer.Held}; and so is
- * whoever finds that it was done already, or creates a sequence in the place of another.
+ * <p>ALTER, DROP, REVOKE and a change of owner are answered only after all earlier leases have
+ * expired, see {@link Answer.Held}. So is a command that finds the change already made, or that
+ * creates a sequence under the name of a dropped one.
  */
 public final class SequenceCommands {
     static final int DRAW = Privileges.USAGE | Privileges.UPDATE;
@@ -72,7 +72,7 @@ public final class SequenceCommands {
     /**
      * Draws by name.
      *
-     * @param asCode whether the one number is answered with its text
+     * @param asCode whether to draw one number and include its formatted text
      */
     public Answer nextByName(
             NextByNameCommand command,
@@ -135,9 +135,9 @@ public final class SequenceCommands {
     }
 
     /**
-     * Draws from a sequence without counters, or from one counter, for a caller who may.
+     * Draws from a sequence without counters, or from one counter. Does not check privileges.
      *
-     * @param key what the account of the number says that it was drawn for; null for nothing
+     * @param key the idempotency key to record in the number's account, or null
      */
     Answer draw(
             Sequence sequence, long count, boolean atomic, long nowMillis, @Nullable String key) {
@@ -183,7 +183,7 @@ public final class SequenceCommands {
         return reserved;
     }
 
-    /** Held back if drivers may have reserved values of the sequence that had the name before. */
+    /** The answer is held while a dropped sequence of this name has unexpired leases. */
     public Answer create(CreateSequenceCommand command, Caller caller, long nowMillis) {
         int slot = Slots.of(command.schema(), command.name());
         if (!table.owns(slot)) {
@@ -191,7 +191,7 @@ public final class SequenceCommands {
         }
         SequenceName name = new SequenceName(command.schema(), command.name());
         if (locks.covers(name) || locks.dropped().contains(command.schemaId())) {
-            return Answers.BUSY; // a node that has not heard of the drop yet tries again
+            return Answers.BUSY; // a node that has not seen the drop yet will retry
         }
         long blockUntil = table.droppedBlocks().untilMillis(name);
         if (table.find(name) != null) {
@@ -335,7 +335,7 @@ public final class SequenceCommands {
                 notices.isEmpty() ? Answers.DONE : new Answer.Done(notices));
     }
 
-    /** Alters the sequence, and returns the warning about what that has forgotten, if anything. */
+    /** Alters the sequence. Returns the warning about deleted keys or accounts, or null. */
     private @Nullable NoticeText apply(
             Sequence sequence, Alteration to, boolean restart, long nowMillis) {
         int markBefore = NumbersLeft.markPassed(sequence.definition(), sequence.lastValue());
@@ -415,7 +415,7 @@ public final class SequenceCommands {
                 : SequenceRefusals.tooManyComments(table.group());
     }
 
-    /** A REVOKE is held; a GRANT takes nothing from anybody. */
+    /** The answer to a REVOKE is held until the leases expire; a GRANT need not wait. */
     public Answer grant(GrantOnSequenceCommand command, Caller caller, long nowMillis) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailable(name);

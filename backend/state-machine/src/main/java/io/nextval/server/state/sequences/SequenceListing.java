@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What readers ask of a group's sequences as a whole. Stateless; the applying thread only. */
+/** Queries over all sequences of a group. Stateless; the applying thread only. */
 public final class SequenceListing {
     private static final int EDITS_MAX = 2;
 
-    /** Shorter names are near to too many, and those below the second limit by one edit only. */
+    /**
+     * Shorter names get no suggestion by edit distance, because too many names are similar. Names
+     * below {@link #CHARS_OF_TWO_EDITS} allow one edit.
+     */
     private static final int CHARS_MIN = 3;
 
     private static final int CHARS_OF_TWO_EDITS = 5;
@@ -24,7 +27,7 @@ public final class SequenceListing {
 
     private SequenceListing() {}
 
-    /** All sequences, in no order: who wants one sorts them on his own thread. */
+    /** All sequences, unsorted. Callers sort them on their own threads. */
     public static List<SequenceInfo> infos(SequenceTable table, long nowMillis) {
         List<SequenceInfo> infos = new ArrayList<>(table.size());
         for (Sequence sequence : table.look()) {
@@ -57,7 +60,7 @@ public final class SequenceListing {
         return nearest;
     }
 
-    /** The same name in capitals or in small letters, as databases fold names. */
+    /** Finds the same name in upper or lower case, as databases fold identifiers. */
     private static @Nullable String inOtherCase(SequenceTable table, String schema, String name) {
         for (String other : List.of(folded(name, 'a', 'A'), folded(name, 'A', 'a'))) {
             if (!other.equals(name) && table.look(new SequenceName(schema, other)) != null) {
@@ -67,7 +70,7 @@ public final class SequenceListing {
         return null;
     }
 
-    /** The name with its ASCII letters of one case in the other; no locale has a say. */
+    /** Converts the ASCII letters of one case to the other, independently of the locale. */
     private static String folded(String name, char from, char to) {
         StringBuilder folded = new StringBuilder(name);
         for (int i = 0; i < folded.length(); i++) {

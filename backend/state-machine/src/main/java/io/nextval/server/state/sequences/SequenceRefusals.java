@@ -7,7 +7,7 @@ import io.nextval.server.state.StateLimits;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 
-/** The refusals of commands on sequences, in PostgreSQL's words where it has them. */
+/** The refusals of commands on sequences, in PostgreSQL's wording where it has one. */
 final class SequenceRefusals {
     private SequenceRefusals() {}
 

@@ -64,10 +64,10 @@ public final class SequenceTable {
     private final Damage damage = new Damage(this);
     private volatile boolean stamped;
 
-    /** Sequences with an option that came after the first release. */
+    /** The number of sequences with an option that the first release does not know. */
     private int laterOptions;
 
-    /** The hour of log time for {@link RecentDraws}, -1 while nodes may not read them. */
+    /** The hour of log time for {@link RecentDraws}; -1 until all replicas support them. */
     private int hour = -1;
 
     private final Interner interner = new Interner();
@@ -78,7 +78,7 @@ public final class SequenceTable {
     private long commentBytes;
     private long grantCount;
 
-    /** Room for grants that is set aside for the task that holds the locks. */
+    /** Capacity for grants that is reserved for the task that holds the locks. */
     private long reservedGrants;
 
     private volatile List<SlotRun> ownedRuns = List.of();
@@ -88,7 +88,7 @@ public final class SequenceTable {
         this.locks = locks;
     }
 
-    /** A sequence that is to come into this table. */
+    /** Builds a sequence for this table, with interned fields. {@link #put} adds it. */
     Sequence sequence(
             long id,
             SequenceName name,
@@ -109,7 +109,7 @@ public final class SequenceTable {
                 interner.of(access));
     }
 
-    /** Counts one more sequence in the slot; its id, or -1 if there are none left. */
+    /** Allocates the next id in the slot; -1 if none are left. */
     long nextId(int slot) {
         if (counters[slot] == COUNTER_MAX) {
             return -1;
@@ -118,7 +118,7 @@ public final class SequenceTable {
         return counters[slot] * Slots.COUNT + slot;
     }
 
-    /** Whether there are more ids in the slot than anybody asks for at once. */
+    /** Whether the slot has more ids left than any one task can need. */
     boolean hasIdsLeft(int slot) {
         return counters[slot] < COUNTER_MAX - StateLimits.SEQUENCES_PER_GROUP_MAX;
     }
@@ -164,7 +164,7 @@ public final class SequenceTable {
         return renamed;
     }
 
-    /** An altered sequence takes the place of what it was. */
+    /** Replaces a sequence with its altered version, and updates the totals. */
     void replace(Sequence before, Sequence altered) {
         laterOptions += altered.definition().hasLaterOption() ? 1 : 0;
         laterOptions -= before.definition().hasLaterOption() ? 1 : 0;
@@ -173,14 +173,14 @@ public final class SequenceTable {
         replace(altered);
     }
 
-    /** The same sequence in another form takes its place. */
+    /** Stores another object for the same id and name. */
     void replace(Sequence sequence) {
         sequence.setStamp(byId.stamp());
         byName.put(sequence.name(), sequence);
         byId.put(sequence.id(), sequence);
     }
 
-    /** Sets or removes the comment; false if there is no room for it. */
+    /** Sets or removes the comment; false if it would exceed the group's limit. */
     boolean comment(Sequence sequence, @Nullable String comment) {
         int more = bytes(comment) - bytes(sequence.comment());
         if (commentBytes + more > StateLimits.COMMENT_BYTES_PER_GROUP_MAX) {
@@ -193,7 +193,7 @@ public final class SequenceTable {
         return true;
     }
 
-    /** Sets who may do what; false if there is no room for more grants. */
+    /** Sets the owner and grants; false if the grants would exceed the group's limit. */
     boolean access(Sequence sequence, Access access) {
         long more = (long) access.grants().size() - sequence.access().grants().size();
         if (more > 0 && grantCount + reservedGrants + more > StateLimits.GRANTS_PER_GROUP_MAX) {
@@ -205,15 +205,15 @@ public final class SequenceTable {
     }
 
     /**
-     * Sets room aside for so many more grants, 0 for none, instead of what was set aside before;
-     * false if there is not enough.
+     * Reserves capacity for this many more grants, replacing any earlier reservation; 0 releases
+     * it. Returns false if they would exceed the group's limit.
      */
     boolean reserveGrants(long more) {
         reservedGrants = more;
         return grantCount + more <= StateLimits.GRANTS_PER_GROUP_MAX;
     }
 
-    /** As {@link #unavailable}, for numbers, which can be had while privileges are changed. */
+    /** As {@link #unavailable}, for draws, which continue during a GRANT or REVOKE. */
     @Nullable Answer unavailableToDraw(SequenceName name) {
         if (!owned.get(Slots.of(name.schema(), name.name()))) {
             return Answers.MOVED;
@@ -226,7 +226,7 @@ public final class SequenceTable {
         return locks.stopReservations() ? unavailable(name) : unavailableToDraw(name);
     }
 
-    /** The answer for a name that nothing can be done with here and now, else null. */
+    /** MOVED if another group owns the name, BUSY if it is locked, and otherwise null. */
     @Nullable Answer unavailable(SequenceName name) {
         if (!owned.get(Slots.of(name.schema(), name.name()))) {
             return Answers.MOVED;
@@ -269,7 +269,7 @@ public final class SequenceTable {
         ownedRuns = SlotRuns.of(owned, group);
     }
 
-    /** Adds one that was not there before; false if its id or its name was. */
+    /** Adds a new sequence; false if its id or name was already present. */
     boolean put(Sequence sequence) {
         memory.add(sequence);
         damage.listed(sequence);
@@ -284,7 +284,7 @@ public final class SequenceTable {
         return owned.get(slot);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public List<SlotRun> ownedRuns() {
         return ownedRuns;
     }
@@ -298,7 +298,7 @@ public final class SequenceTable {
         counters[slot] = counter;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public long adoptedAtEntry() {
         return adoptedAtEntry;
     }
@@ -312,8 +312,8 @@ public final class SequenceTable {
     }
 
     /**
-     * The sequence with this id, which the caller may change; null if there is none. What a view
-     * shows does not change, so a copy takes the place of a sequence that is in one.
+     * The sequence with this id, which the caller may change; null if there is none. A view must
+     * not change, so a sequence that a view may contain is first replaced by a copy.
      */
     public @Nullable Sequence find(long id) {
         return own(byId.get(id));
@@ -344,17 +344,17 @@ public final class SequenceTable {
         return byName.get(name);
     }
 
-    /** All sequences by id, for a reader who is done before the next change. */
+    /** All sequences by id, valid until the next change. */
     Iterable<Sequence> look() {
         return byId.look();
     }
 
-    /** All sequences by id as they are now, for readers on any thread at any time. */
+    /** A thread-safe snapshot of all sequences, by id. */
     public PagedTable.View<Sequence> view() {
         return byId.view();
     }
 
-    /** Those in some schemas, which the caller may change, by id. */
+    /** The sequences in the matching schemas, by id. The caller may change them. */
     List<Sequence> inSchemas(Predicate<String> schemas) {
         List<Sequence> found = new ArrayList<>();
         for (Sequence sequence : byId.look()) {
@@ -399,17 +399,17 @@ public final class SequenceTable {
         return commentBytes;
     }
 
-    /** Blocks of sequences that were dropped. */
+    /** The leases of dropped sequences. */
     public DroppedBlocks<SequenceName> droppedBlocks() {
         return droppedBlocks;
     }
 
-    /** How far sequences were that were dropped. */
+    /** The last values of dropped sequences. */
     public DroppedNumbers droppedNumbers() {
         return droppedNumbers;
     }
 
-    /** An entry begins: forgets what does not matter any more. */
+    /** Removes expired state. Called at the start of each log entry. */
     public void begin(long nowMillis) {
         droppedBlocks.forget(nowMillis);
         droppedNumbers.forget(nowMillis);
@@ -423,7 +423,7 @@ public final class SequenceTable {
         return hour;
     }
 
-    /** What the latest entry brought near its end. */
+    /** The sequences that the latest entry moved close to exhaustion. */
     public ExhaustionMarks exhaustionMarks() {
         return exhaustionMarks;
     }
@@ -433,7 +433,7 @@ public final class SequenceTable {
         return accountBook;
     }
 
-    /** Accounts are given up, if there were any. */
+    /** Releases the memory that the accounts count, if there are any. */
     void close(@Nullable Accounts accounts) {
         if (accounts != null) {
             accounts.close(accountBook);
@@ -445,7 +445,7 @@ public final class SequenceTable {
         return counterAccess;
     }
 
-    /** What comes from other groups or goes to them. */
+    /** The state of the current slot move or rename. */
     public Transfers transfers() {
         return transfers;
     }
@@ -455,7 +455,7 @@ public final class SequenceTable {
         return damage;
     }
 
-    /** Which key got which number. */
+    /** The idempotency keys and their numbers. */
     public Keys keys() {
         return keys;
     }
@@ -468,23 +468,23 @@ public final class SequenceTable {
     /**
      * Whether the log had an entry with the wall-clock time. From then on all replicas keep keys
      * for their accounts, record skipped ranges and apply quotas; earlier entries are applied as
-     * the version that wrote them did. Any thread.
+     * the version that wrote them did. Thread-safe.
      */
     public boolean stamped() {
         return stamped;
     }
 
-    /** The log has its first such entry, or a snapshot says that it had one. */
+    /** Called for the first such entry, or when a snapshot shows that the log had one. */
     public void setStamped() {
         stamped = true;
     }
 
-    /** Whether something in it came with keys and accounts. */
+    /** Whether the table uses idempotency keys, or an option that came with them. */
     public boolean knowsKeys() {
         return keys.known() || laterOptions > 0;
     }
 
-    /** The databases whose applications draw from sequences that are here or were. */
+    /** The databases that draw from this group's sequences, including dropped ones. */
     public Databases databases() {
         return databases;
     }

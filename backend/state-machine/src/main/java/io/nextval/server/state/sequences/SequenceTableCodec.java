@@ -30,7 +30,7 @@ import java.util.function.IntUnaryOperator;
 
 /** The sequences of a snapshot, see {@link SnapshotFormat}. */
 public final class SequenceTableCodec {
-    /** Those that are created together are not counted one by one. */
+    /** A batch creation reserves no capacity when it is prepared, so it can exceed the limit. */
     private static final int SEQUENCES_MAX =
             StateLimits.SEQUENCES_PER_GROUP_MAX + CommandLimits.TASK_NAMES_MAX;
 
@@ -51,7 +51,7 @@ public final class SequenceTableCodec {
         return 64L * table.databases().uses() + 64L * table.droppedNumbers().byName().size();
     }
 
-    /** What comes before the sequences, their number included. */
+    /** Writes the part before the sequences, which ends with their number. */
     public static void writeBefore(ByteWriter out, SequenceTable table) {
         out.writeUnsigned(table.adoptedAtEntry());
         List<SlotRun> owned = table.ownedRuns();
@@ -129,7 +129,7 @@ public final class SequenceTableCodec {
         }
     }
 
-    /** What comes behind them. */
+    /** Writes the part after the sequences. */
     public static void writeBehind(ByteWriter out, int version, SequenceTable table) {
         DroppedBlocksCodec.write(out, table.droppedBlocks());
         if (version >= SnapshotFormat.WITH_DATABASES) {
@@ -186,7 +186,7 @@ public final class SequenceTableCodec {
                     first >= free && first <= last,
                     "owned slots " + first + "…" + last + " are out of order");
             table.own(first, last);
-            free = last + 2; // a neighbour would have been part of the same run
+            free = last + 2; // an adjacent slot would be part of the same run
         }
     }
 
@@ -219,7 +219,7 @@ public final class SequenceTableCodec {
      * Adds a sequence that another group has written. Its times are still those of that group.
      *
      * @param newName replaces its name, and so its id; null to keep both
-     * @param histories gives the history of its keys a number of this group
+     * @param histories maps the number of its key history to one of this group
      */
     static Sequence readTransferred(
             ByteReader in,
@@ -254,7 +254,7 @@ public final class SequenceTableCodec {
             in.require(
                     history == 0
                             || table.keyOwners().begin(sequence, histories.applyAsInt(history)),
-                    "a history of keys of two sequences,");
+                    "a key history shared by two sequences");
         }
         if (version >= SnapshotFormat.WITH_BUDGET && in.readBoolean("has a quota")) {
             Quota quota =
@@ -276,7 +276,7 @@ public final class SequenceTableCodec {
         Counters counters = sequence.counters();
         in.require(
                 version >= SnapshotFormat.WITH_BUDGET || sequence.definition().numbering().isNone(),
-                "series before their version,");
+                "series in a snapshot version without them");
         if (counters != null) {
             CountersCodec.read(in, version, table, sequence, counters);
         }
@@ -330,7 +330,7 @@ public final class SequenceTableCodec {
                 table.grantCount() + access.grants().size() <= StateLimits.GRANTS_PER_GROUP_MAX,
                 "too many grants on all sequences");
         if (!table.put(sequence)) {
-            throw in.fail("sequence " + name.display() + " is there twice,");
+            throw in.fail("sequence " + name.display() + " is listed twice");
         }
         return sequence;
     }
@@ -351,7 +351,7 @@ public final class SequenceTableCodec {
         } else if (slot != Slots.of(name.schema(), name.name())) {
             return "it is in the wrong slot,";
         } else if (id / Slots.COUNT < 1 || id / Slots.COUNT > table.counter(slot)) {
-            return "it was never counted in its slot,";
+            return "its slot never assigned this id,";
         }
         return DefinitionCheck.problemOfRange(definition);
     }

@@ -36,7 +36,7 @@ final class Skips {
                         reason);
     }
 
-    /** Records the range, whether or not there is room for it. */
+    /** Records the range, even if it exceeds a limit. */
     static void put(
             SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Account range = range(table, sequence, value, called, reason);
@@ -45,7 +45,7 @@ final class Skips {
         }
     }
 
-    /** Records the range, or says why there is no room for it. */
+    /** Records the range, or returns the refusal if it would exceed a limit or quota. */
     static @Nullable Answer record(
             SequenceTable table, Sequence sequence, long value, boolean called, String reason) {
         Account range = range(table, sequence, value, called, reason);

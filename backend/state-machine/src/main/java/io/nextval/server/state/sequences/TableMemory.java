@@ -43,22 +43,22 @@ public final class TableMemory {
         counterBytes -= sequence.counterBytes();
     }
 
-    /** The counters of a sequence have grown by so many bytes, or shrunk. */
+    /** Adds to the size of the counters; {@code more} may be negative. */
     void countCounters(long more) {
         counterBytes += more;
     }
 
-    /** Whether the data may grow by so many bytes; it may always stay as it is, or shrink. */
+    /** Whether the data may grow by this many bytes. It may always stay the same or shrink. */
     boolean hasRoom(long more) {
         return more <= 0 || dataBytes() + more <= budget.dataBytes();
     }
 
-    /** The same once the group has got the memory that is free in the cluster. */
+    /** The same, if the group were given all memory that is free in the cluster. */
     boolean hasRoomEventually(long more) {
         return more <= freeBytes();
     }
 
-    /** What no group of the cluster uses of the budget; below 0 beyond it. */
+    /** The part of the cluster's budget that no group uses; negative if it is exceeded. */
     long freeBytes() {
         return budget.ceilingBytes() - dataBytes();
     }
@@ -86,7 +86,7 @@ public final class TableMemory {
         return (table.grantCount() + table.reservedGrants()) * HeapBytes.GRANT;
     }
 
-    /** Puts the bytes of each kind that a table has. */
+    /** Puts the table's bytes of each kind into the map. */
     public void addTo(Map<Kind, Long> bytes) {
         bytes.put(Kind.SEQUENCES, sequenceBytes);
         bytes.put(Kind.COMMENTS, commentBytes);

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A sequencer group's part of a task: prepare, then finish. Both may be applied again, at any later
- * time, without harm. The applying thread only.
+ * A sequencer group's part of a task: prepare, then finish. Both steps are idempotent, however late
+ * they are repeated. The applying thread only.
  */
 public final class TaskSteps {
     private final SequenceTable table;
@@ -98,7 +98,7 @@ public final class TaskSteps {
         return null;
     }
 
-    /** One of the two steps in which sequences are created together. */
+    /** Prepares or finishes the creation of several sequences. */
     public Answer create(CreateStepCommand command, long nowMillis) {
         Creations creations = new Creations(table, command.owner(), nowMillis);
         if (command.finish()) {
@@ -117,7 +117,7 @@ public final class TaskSteps {
         return new Answer.Prepared(free);
     }
 
-    /** Does again what a snapshot does not say of the task that holds the locks. */
+    /** Rebuilds the lock flags or grant reservation of the running task, which snapshots omit. */
     public void restored() {
         Locks.Granting granting = locks.granting();
         if (granting != null) {
@@ -142,7 +142,7 @@ public final class TaskSteps {
         return locked;
     }
 
-    /** Marks what the locks cover, so that a request by id sees it without looking them up. */
+    /** Flags the locked sequences, so that a draw by id need not look up the locks. */
     void mark(boolean locked) {
         for (SequenceName name : locks.names()) {
             Sequence sequence = table.find(name);
@@ -226,7 +226,8 @@ public final class TaskSteps {
             }
         }
         List<Sequence> all = new ArrayList<>(inLockedSchemas());
-        all.sort(Comparator.comparing(Sequence::name)); // what is remembered of them has an order
+        // droppedNumbers keeps the order of the drops
+        all.sort(Comparator.comparing(Sequence::name));
         all.forEach(sequence -> table.remove(sequence, nowMillis));
         for (SchemaRef schema : locks.schemas()) {
             locks.dropped().add(schema.id());

@@ -144,7 +144,7 @@ final class TransferReader {
         }
     }
 
-    /** The names of dropped sequences and of databases are kept for their whole time again. */
+    /** The retention times of dropped sequences and of databases start again. */
     private void readSlots(Task.MoveSlots move) {
         table.own(move.firstSlot(), move.lastSlot());
         for (int slot = move.firstSlot(); slot <= move.lastSlot(); slot++) {

@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 
 /**
  * A sequencer group's steps in a slot move or a rename, see {@link
- * io.nextval.server.state.TransferProtocol}. Each may be applied again, at any later time, without
- * harm. The applying thread only.
+ * io.nextval.server.state.TransferProtocol}. Each is idempotent, however late it is repeated. The
+ * applying thread only.
  */
 public final class TransferSteps {
     private static final String NO_MEMORY = "the cluster's memory budget has no room for the copy";
@@ -150,7 +150,7 @@ public final class TransferSteps {
 
     private @Nullable String exceededLimit(TransferSize size, long bytes) {
         String group = "group " + table.group() + " would exceed its limit on ";
-        // Without a budget, a snapshot with too many accounts is unreadable: leave ample room.
+        // Without a budget, a snapshot with too many accounts is unreadable: leave a wide margin.
         long accountBytesMax =
                 StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX / (table.memory().budget().isSet() ? 1 : 2);
         if (table.size() + size.sequences() > StateLimits.SEQUENCES_PER_GROUP_MAX) {

@@ -16,8 +16,8 @@ import java.util.zip.CRC32C;
 
 /**
  * A group's state in the transfer that is under way, see {@link
- * io.nextval.server.state.TransferProtocol}. The applying thread only, except where a method says
- * that any thread may call it.
+ * io.nextval.server.state.TransferProtocol}. The applying thread only, except for methods marked
+ * thread-safe.
  */
 public final class Transfers {
     private final SequenceTable table;
@@ -51,7 +51,7 @@ public final class Transfers {
             return all.flip();
         }
 
-        /** Joins the chunks, and lets go of them. */
+        /** Joins the chunks, and releases them. */
         ByteBuffer take() {
             ByteBuffer all = joined();
             chunks.clear();
@@ -63,7 +63,7 @@ public final class Transfers {
         this.table = table;
     }
 
-    /** Whether the log had a command about groups or transfers. Any thread. */
+    /** Whether the log had a command about groups or transfers. Thread-safe. */
     public boolean known() {
         return known;
     }
@@ -81,7 +81,7 @@ public final class Transfers {
         return balance;
     }
 
-    /** For states that are taken out of their logs and made to agree. */
+    /** For an offline recovery, once the states of all groups agree. */
     public void resetBalance() {
         balance = 0;
     }
@@ -117,7 +117,7 @@ public final class Transfers {
         return incoming == null ? 0 : incoming.reservedBytes;
     }
 
-    /** Sets the transfer, and with it the frozen slots and the reserved room. */
+    /** Sets the transfer, and with it the frozen slots and the reserved capacity. */
     void set(Task.@Nullable Transfer transfer, @Nullable Incoming copy) {
         current = transfer;
         incoming = copy;

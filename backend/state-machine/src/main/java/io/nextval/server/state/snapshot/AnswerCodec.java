@@ -29,10 +29,10 @@ public final class AnswerCodec {
 
     private static final int TEXT_BYTES_MAX = 16_384;
 
-    /** The few of one kind, how many others, and one more. */
+    /** The listed notices of one kind, the count of the others, and one further notice. */
     private static final int NOTICES_MAX = StateLimits.NOTICES_NAMED_MAX + 2;
 
-    /** Older nodes told of all of them. */
+    /** Older versions recorded every notice. */
     private static final int OLD_NOTICES_MAX = CommandLimits.TASK_NAMES_MAX + 1;
 
     private AnswerCodec() {}
@@ -78,7 +78,7 @@ public final class AnswerCodec {
             out.writeUnsigned(held.untilLogMillis());
             write(out, held.answer());
         } else {
-            throw new BrokenStateException("an answer was recorded that never is: " + answer);
+            throw new BrokenStateException("this kind of answer must not be recorded: " + answer);
         }
     }
 
@@ -114,7 +114,7 @@ public final class AnswerCodec {
     private static Answer readHeld(ByteReader in) {
         long until = in.readUpTo(Long.MAX_VALUE, "end of a hold");
         int tag = in.readByte("answer tag");
-        in.require(tag != STARTED && tag != HELD, "an answer that is never held,");
+        in.require(tag != STARTED && tag != HELD, "a held answer of a kind that cannot be held");
         return new Answer.Held(until, read(in, tag));
     }
 

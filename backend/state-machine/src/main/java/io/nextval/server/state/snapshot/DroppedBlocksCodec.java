@@ -11,7 +11,7 @@ import io.nextval.wire.codec.ByteWriter;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Blocks of what was dropped in a snapshot, see {@link SnapshotFormat}. Stateless. */
+/** The {@link DroppedBlocks} in a snapshot, see {@link SnapshotFormat}. Stateless. */
 public final class DroppedBlocksCodec {
     private DroppedBlocksCodec() {}
 
@@ -57,7 +57,7 @@ public final class DroppedBlocksCodec {
             Function<ByteReader, N> readName) {
         long max = BlockLeases.until(logTimeMillis, CommandLimits.HELD_MILLIS_MAX);
         long all = in.readUpTo(max, "end of dropped blocks");
-        in.require(all == 0 || all > logTimeMillis, "dropped blocks that are over,");
+        in.require(all == 0 || all > logTimeMillis, "an expired lease for all dropped names");
         blocks.setAllUntilMillis(all);
         int count = in.readCount(StateLimits.DROPPED_BLOCKS_MAX, 2, "dropped block count");
         N before = null;
@@ -65,7 +65,7 @@ public final class DroppedBlocksCodec {
             N name = readName.apply(in);
             in.require(before == null || before.compareTo(name) < 0, "dropped blocks out of order");
             long until = in.readUpTo(max, "end of a dropped block");
-            in.require(until > logTimeMillis, "a dropped block that is over,");
+            in.require(until > logTimeMillis, "an expired lease of a dropped name");
             blocks.add(name, until, logTimeMillis);
             before = name;
         }

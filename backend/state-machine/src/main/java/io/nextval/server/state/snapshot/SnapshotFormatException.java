@@ -1,6 +1,6 @@
 package io.nextval.server.state.snapshot;
 
-/** Bytes that are no sound snapshot of a known version. The message names what and where. */
+/** A snapshot is malformed or has an unknown version. The message says what is wrong, and where. */
 public final class SnapshotFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

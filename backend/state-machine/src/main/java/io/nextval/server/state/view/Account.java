@@ -7,18 +7,17 @@ import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 
 /**
- * What a sequence knows of one of its numbers, or of a range that it skipped. Immutable.
+ * The ledger entry of one number, or of a range that the sequence skipped. Immutable.
  *
  * <p>Times are the leader's wall clock in milliseconds since 1970, or 0 if unknown. A user is an id
- * of the catalog, 0 for somebody who did not log in, or below 0 for {@link
- * AccountList#restoredUser}.
+ * of the catalog, 0 if unauthenticated, or below 0 for {@link AccountList#restoredUser}.
  *
  * @param number the first number, if this is a range
  * @param drawnMillis when it was drawn or skipped
- * @param drawer who did that
+ * @param drawer the user who drew or skipped it
  * @param key the idempotency key of the draw, null if there was none
  * @param endedMillis when it was settled, made void or skipped; 0 while it is open
- * @param ender who did that; 0 while it is open
+ * @param ender the user who ended it; 0 while it is open
  * @param reason why it is void or skipped; otherwise null
  * @param span the rest of a skipped range; otherwise null
  * @param day the date of the document, if its sequence needs one; see {@link Days}
@@ -37,11 +36,11 @@ public record Account(
 
     /** What became of a number. */
     public enum State {
-        /** Nobody has said yet. */
+        /** Drawn, and neither settled nor voided yet. */
         OPEN(0, "open"),
-        /** What it numbers is stored. */
+        /** The application has stored the document with this number. */
         SETTLED(1, "settled"),
-        /** Nothing will ever have it. */
+        /** No document will ever have this number. */
         VOID(2, "void"),
         /** The sequence was moved past it; a lost cluster or another system may have issued it. */
         SKIPPED(3, "skipped");
@@ -54,12 +53,12 @@ public record Account(
             this.word = word;
         }
 
-        /** As snapshots have it. */
+        /** The code in snapshots. */
         public int code() {
             return code;
         }
 
-        /** As users see it. */
+        /** The name that users see. */
         public String word() {
             return word;
         }

@@ -4,17 +4,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Iterator;
 
-/** The accounts of a sequence as they were at one entry of its group's log. Any thread. */
+/** A snapshot of a sequence's accounts at one log entry. Thread-safe. */
 public interface AccountList {
-    /** Whether the sequence falls, so that its greatest number was drawn first. */
+    /** Whether the sequence is descending, so that its greatest number was drawn first. */
     boolean downwards();
 
     /**
-     * The accounts of all numbers from the least to the greatest, both included, made while they
-     * are read: there may be millions.
+     * The accounts from {@code least} to {@code greatest}, inclusive. They are unpacked lazily,
+     * because there may be millions.
      *
-     * @param openOnly whether all but the open ones are left out
-     * @param latestFirst whether they come against the order of their draws, and not in it
+     * @param openOnly whether to return only open accounts
+     * @param latestFirst whether to reverse the order of drawing
      */
     Iterator<Account> between(long least, long greatest, boolean openOnly, boolean latestFirst);
 

@@ -2,7 +2,7 @@ package io.nextval.server.state.view;
 
 import org.jspecify.annotations.Nullable;
 
-/** One counter of a {@link CounterList}. Any thread. */
+/** One counter of a {@link CounterList}. Thread-safe. */
 public interface CounterInfo {
     /** Its place in the list, see {@link CounterList#from}. Two counters rarely share one. */
     long key();

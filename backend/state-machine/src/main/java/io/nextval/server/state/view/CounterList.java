@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Iterator;
 
-/** The counters of a sequence as they were at one entry of its group's log. Any thread. */
+/** A snapshot of a sequence's counters at one log entry. Thread-safe. */
 public interface CounterList {
     SequenceInfo sequence();
 

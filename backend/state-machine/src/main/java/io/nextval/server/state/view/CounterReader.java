@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 public interface CounterReader {
-    /** What a draw of a text would answer now, limits aside. */
+    /** The answer that drawing a formatted number would get now, ignoring limits. */
     Answer peek(long id, CounterChoice choice);
 
     /** Why a choice selects no counter; null if it selects one, or the sequence needs none. */

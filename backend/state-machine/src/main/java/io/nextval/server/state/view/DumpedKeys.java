@@ -8,6 +8,6 @@ import io.nextval.server.state.SequenceName;
  * @param packed see {@link io.nextval.server.command.PackedKeys}
  */
 public record DumpedKeys(SequenceName sequence, String packed) {
-    /** In so many parts all keys are given; of ten million, one takes a millisecond or two. */
+    /** The keys are read in this many parts. With ten million keys, a part takes 1 to 2 ms. */
     public static final int PARTS = 256;
 }

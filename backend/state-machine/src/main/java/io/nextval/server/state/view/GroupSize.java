@@ -3,7 +3,7 @@ package io.nextval.server.state.view;
 /**
  * How much a group holds.
  *
- * @param clients programs that are registered
- * @param answers those that are kept for their tickets
+ * @param clients client sessions
+ * @param answers answers that are recorded for retries
  */
 public record GroupSize(int sequences, int clients, int answers) {}

@@ -5,10 +5,10 @@ import io.nextval.server.command.NodeRecord;
 /**
  * A node of the cluster, as the catalog knows it.
  *
- * @param joined whether it came to a cluster that was there; else it was one of its first nodes
- * @param zone what it shares a fate with, such as a rack or a data center; empty if it did not say
+ * @param joined whether it joined an existing cluster; false for the nodes of the bootstrap
+ * @param zone its failure domain, such as a rack or a data center; empty if it reported none
  * @param leaving whether it is being removed
- * @param starts the greatest number of starts that it told of, 0 before the first
+ * @param starts the highest start count that it has reported; 0 before the first
  */
 public record KnownNode(
         NodeRecord record, boolean joined, String zone, boolean leaving, long starts) {

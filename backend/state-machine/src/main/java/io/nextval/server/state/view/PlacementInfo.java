@@ -4,7 +4,7 @@ import io.nextval.wire.SlotRun;
 
 import java.util.List;
 
-/** The groups and the slot map of a catalog. It follows the log, and any thread may read it. */
+/** The groups and the slot map of a catalog. A live view that follows the log. Thread-safe. */
 public interface PlacementInfo {
     /** The slot map, by slot; empty before the cluster has one. */
     List<SlotRun> slots();

@@ -8,8 +8,8 @@ import java.util.List;
  * A schema as the catalog knows it.
  *
  * @param name its name
- * @param id names this incarnation of the schema for ever; 0 is public
- * @param owner who may drop it, grant and revoke; 0 for nobody but superusers
+ * @param id identifies this incarnation of the schema, and is never reused; 0 is public
+ * @param owner the user who may drop it, grant and revoke; 0 if only superusers may
  * @param grants by user; none for the owner unless privileges were revoked from it
  */
 public record SchemaInfo(String name, long id, long owner, List<Grant> grants) {
@@ -17,13 +17,13 @@ public record SchemaInfo(String name, long id, long owner, List<Grant> grants) {
         grants = List.copyOf(grants);
     }
 
-    /** A schema of nobody, on which nothing was granted. */
+    /** A schema without an owner or grants. */
     public SchemaInfo(String name, long id) {
         this(name, id, 0, List.of());
     }
 
     /**
-     * Whether the user, who is no superuser, has at least one of the privileges.
+     * Whether the user, assumed not to be a superuser, has at least one of the privileges.
      *
      * @param anyOf bits of {@link io.nextval.server.command.Privileges}
      */

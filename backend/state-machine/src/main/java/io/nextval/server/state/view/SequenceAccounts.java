@@ -1,4 +1,4 @@
 package io.nextval.server.state.view;
 
-/** A sequence that keeps accounts, with them, at one entry of the log. Any thread. */
+/** A snapshot of a sequence and its accounts at one log entry. Thread-safe. */
 public record SequenceAccounts(SequenceInfo sequence, AccountList accounts) {}

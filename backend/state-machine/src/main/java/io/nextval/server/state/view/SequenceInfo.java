@@ -15,18 +15,18 @@ import java.util.List;
 /**
  * A sequence as it stood when the state was read. Immutable.
  *
- * @param id names this incarnation of the sequence for ever
+ * @param id identifies this incarnation of the sequence, and is never reused
  * @param schema name of its schema
  * @param name its name in the schema
  * @param definition its options, all filled in
- * @param lastValue the last value handed out, or the next one while {@code isCalled} is false
- * @param isCalled whether {@code lastValue} was handed out
+ * @param lastValue the last value issued, or the next one while {@code isCalled} is false
+ * @param isCalled whether {@code lastValue} was issued
  * @param epoch how often ALTER SEQUENCE or SETVAL changed it since it was created
  * @param comment of COMMENT ON SEQUENCE, null if there is none
- * @param owner who may alter, drop, grant and revoke; 0 for nobody but superusers
+ * @param owner the user who may alter, drop, grant and revoke; 0 if only superusers may
  * @param grants by user; none for the owner unless privileges were revoked from it
  * @param drawnLastHour how many numbers were drawn in the last hour of log time, those reserved by
- *     drivers included; 0 while some node of the group does not keep count
+ *     drivers included; 0 until all replicas support this count
  * @param drawnLastDay the same for the last day
  * @param sequenceUsage its idempotency keys and accounts, counted
  */
@@ -115,20 +115,20 @@ public record SequenceInfo(
     }
 
     /**
-     * How long the numbers last if they are drawn as in the last hour; null if none were, or if the
-     * sequence never ends.
+     * The seconds until exhaustion at the last hour's rate; null if there were no draws, or if the
+     * sequence cycles.
      */
     public @Nullable Long secondsLeftByHour() {
         return TimeLeft.seconds(this, drawnLastHour, 3_600);
     }
 
-    /** The same as in the last day. */
+    /** The same at the last day's rate. */
     public @Nullable Long secondsLeftByDay() {
         return TimeLeft.seconds(this, drawnLastDay, 86_400);
     }
 
     /**
-     * Whether the user, who is no superuser, has at least one of the privileges.
+     * Whether the user, assumed not to be a superuser, has at least one of the privileges.
      *
      * @param anyOf bits of {@link io.nextval.server.command.Privileges}
      */

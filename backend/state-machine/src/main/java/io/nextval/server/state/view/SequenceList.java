@@ -8,28 +8,27 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The sequences of a group as they were at one entry of its log. The applying thread makes it, at
- * next to no cost; any thread may read it, for as long as it likes, while the log goes on.
+ * A snapshot of a group's sequences at one log entry. The applying thread creates it cheaply. It is
+ * thread-safe, and stays valid while further entries are applied.
  */
 public interface SequenceList {
     int size();
 
-    /** Of those whose names pass the test, so many that come first, in no order. */
+    /** The first {@code most} matching sequences by {@code order}. The result is unsorted. */
     List<SequenceInfo> first(
             Predicate<SequenceName> test, Comparator<SequenceName> order, long most);
 
-    /**
-     * Of those whose names pass the test, all that keep accounts and have no counters, in no order.
-     */
+    /** The matching sequences that keep accounts and have no counters, unsorted. */
     List<SequenceAccounts> accounts(Predicate<SequenceName> test);
 
-    /** Of those whose names pass the test, all that have counters, in no order. */
+    /** The matching sequences that have counters, unsorted. */
     List<CounterList> counters(Predicate<SequenceName> test);
 
     /**
-     * Shows all of them to a reader.
+     * Visits all sequences.
      *
-     * @param nowMillis log time, which goes on without entries; what was drawn up to it counts
+     * @param nowMillis the log time at which to compute draw rates; it advances even without
+     *     entries
      */
     void forEach(long nowMillis, Consumer<SequenceInfo> reader);
 }

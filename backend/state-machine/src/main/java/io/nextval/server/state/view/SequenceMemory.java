@@ -5,8 +5,7 @@ import java.util.Comparator;
 /**
  * The memory that one sequence uses with its keys, accounts, comment and grants.
  *
- * @param bytes in {@link io.nextval.server.state.memory.HeapBytes}; the keys of a large group are
- *     estimated from a sample
+ * @param bytes in {@link io.nextval.server.state.memory.HeapBytes}
  */
 public record SequenceMemory(SequenceInfo sequence, long bytes) {
     public static final Comparator<SequenceMemory> LARGEST_FIRST =

@@ -26,7 +26,7 @@ public record SequenceUsage(
         List<Violation> violations) {
     public static final SequenceUsage NONE = new SequenceUsage(0, 0, null, Quota.DEFAULTS);
 
-    /** That of a sequence without counters. */
+    /** The usage of a sequence without counters. */
     public SequenceUsage(long keys, long accounts, @Nullable Long forgotten, Quota quota) {
         this(keys, accounts, forgotten, quota, null, List.of());
     }

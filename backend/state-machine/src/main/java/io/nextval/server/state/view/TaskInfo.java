@@ -6,13 +6,13 @@ import io.nextval.server.command.Task;
 import java.util.List;
 
 /**
- * The task whose turn it is. Immutable.
+ * The running task. Immutable.
  *
- * @param id its number; tasks have their turns in the order of their numbers
- * @param userId who must own what is dropped; 0 if nobody needs to
- * @param schemas those that are to be dropped, none for other tasks
+ * @param id its number; tasks run in the order of their ids
+ * @param userId the user who must own the affected objects; 0 for no check
+ * @param schemas the schemas to drop, or whose sequences a GRANT or REVOKE covers; else empty
  * @param decided false while the groups prepare their parts, true while they finish them
- * @param commit once decided, whether it is carried out
+ * @param commit once decided, whether it commits
  */
 public record TaskInfo(
         long id, Task task, long userId, List<SchemaRef> schemas, boolean decided, boolean commit) {

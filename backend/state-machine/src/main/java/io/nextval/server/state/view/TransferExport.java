@@ -11,7 +11,7 @@ public interface TransferExport extends AutoCloseable {
         void take(byte[] chunk, boolean last) throws E;
     }
 
-    /** What the target must have room for. */
+    /** The capacity that the target needs. */
     TransferSize size();
 
     /** Writes the export in chunks of at most {@code chunkBytes}. */

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user as the catalog knows it.
  *
- * @param id names this user for ever; counted from 1
+ * @param id identifies this user, and is never reused; starts at 1
  * @param name may be given to another user once this one is dropped
  * @param superuser whether the user passes every check
- * @param verifier what a password is checked with, null if there is none; never to be shown
+ * @param verifier the password verifier, or null; must never be displayed or logged
  * @param monitor whether the user is a member of pg_monitor
  */
 public record UserInfo(
@@ -23,7 +23,7 @@ public record UserInfo(
         return new UserInfo(id, name, superuser, verifier, member);
     }
 
-    /** Without the verifier, so that no log and no message gives it away. */
+    /** Omits the verifier, so that it reaches no log or message. */
     @Override
     public String toString() {
         return "UserInfo[id=" + id + ", name=" + name + ", superuser=" + superuser + "]";
