@@ -20,12 +20,12 @@ import io.nextval.wire.Ticket;
 import java.util.List;
 import java.util.UUID;
 
-/** Short ways to say what the tests of the state ask of it. */
+/** Helpers that build commands and apply them to a state. */
 public final class Requests {
     public static final long MIN = Long.MIN_VALUE;
     public static final long MAX = Long.MAX_VALUE;
 
-    /** What client number 1 gets in a group that registers it first. */
+    /** The session number of client 1, if it is the first to register in its group. */
     static final long CLIENT = registration(1, 1);
 
     private Requests() {}
@@ -50,12 +50,12 @@ public final class Requests {
         return new RegisterClientCommand(0, new UUID(0, number));
     }
 
-    /** What a client gets that is the {@code nth} one which a group registers. */
+    /** The session number of a client that is the {@code nth} to register in its group. */
     static long registration(long number, long nth) {
         return SecretNumber.of(new UUID(0, number), nth);
     }
 
-    /** The call of client 1 with nothing settled. */
+    /** A request id of client 1 that acknowledges no earlier call. */
     public static Ticket call(long call) {
         return new Ticket(CLIENT, call, 1);
     }
@@ -77,7 +77,7 @@ public final class Requests {
         return new DropSequenceCommand(ticket, "public", name, false);
     }
 
-    /** The command of the user with this id, who is no superuser. */
+    /** Runs the command as the user with this id, without superuser rights. */
     static Command as(long user, Command command) {
         return new AsUserCommand(user, false, (Command.Ticketed) command);
     }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Whatever users ask for, they may do it exactly if the model of PostgreSQL's rules says so. */
+/** Random users may run a command exactly if a model of PostgreSQL's privilege rules allows it. */
 class AccessPropertyTest {
     private static final String[] NAMES = {"a", "b", "c"};
     private static final int USERS = 4;
@@ -60,7 +60,7 @@ class AccessPropertyTest {
         }
     }
 
-    /** Rules that always or never let pass would agree with anything. */
+    /** The comparison proves nothing unless both outcomes occur. */
     @AfterContainer
     static void sawBothAnswers() {
         assertThat(denials).isGreaterThan(10_000);
@@ -69,7 +69,7 @@ class AccessPropertyTest {
 
     private void step() {
         String name = NAMES[random.nextInt(NAMES.length)];
-        long user = random.nextInt(USERS + 1); // 0 did not log in
+        long user = random.nextInt(USERS + 1); // 0 is unauthenticated
         boolean superuser = user != 0 && random.nextInt(6) == 0;
         boolean all = user == 0 || superuser;
         PostgresAcl acl = model.get(name);

@@ -20,13 +20,13 @@ import net.jqwik.api.lifecycle.AfterContainer;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
-/** Chains of ALTER SEQUENCE against PostgreSQL's rules in integers without bounds. */
+/** Compares chains of ALTER SEQUENCE with PostgreSQL's rules in arbitrary-precision integers. */
 class AlterPropertyTest {
     private static long taken;
     private static long refused;
 
     @Property(tries = 10_000)
-    void everyAlterIsWhatPostgresqlMakesOfIt(@ForAll long seed) {
+    void everyAlterMatchesPostgresql(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         GroupState state = readyGroup();
         one(state, createSequence(call(1), "s", Requests.plain()));

@@ -20,7 +20,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Blocks and single values of one sequence, and what its owner does to it meanwhile. */
+/** Random reservations and draws on one sequence, mixed with changes by its owner. */
 class BlockPropertyTest {
     private static final int LENGTH = 3_000;
     private static int blocks;
@@ -35,11 +35,11 @@ class BlockPropertyTest {
     private long now;
     private long calls;
 
-    /** Until when blocks are good, and a hundredth and 50 ms more, as the rule says. */
+    /** When the last lease expires, including the margins of 1% and 50 ms. */
     private long blockUntil;
 
     @Property(tries = 1_000)
-    void handsOutEachValueOnceAndLeavesNoneOut(@ForAll long seed) {
+    void issuesEachValueOnceWithoutGaps(@ForAll long seed) {
         start(seed, false);
         for (int i = 0; i < 120; i++) {
             Answer answer = step();
@@ -83,7 +83,7 @@ class BlockPropertyTest {
     }
 
     @Property(tries = 1_000)
-    void neverGoesOverTheEndOfACycle(@ForAll long seed) {
+    void blockNeverWrapsAroundACycle(@ForAll long seed) {
         start(seed, true);
         for (int i = 0; i < 120; i++) {
             if (step() instanceof Answer.Reserved r) {
@@ -95,7 +95,7 @@ class BlockPropertyTest {
     }
 
     @Property(tries = 1_000)
-    void holdsWhatTheOwnerDoesUntilNoBlockIsGoodAnyMore(@ForAll long seed) {
+    void holdsOwnerCommandsUntilAllLeasesExpire(@ForAll long seed) {
         start(seed, true);
         for (int i = 0; i < 120; i++) {
             if (random.nextInt(4) != 0) {
@@ -138,7 +138,7 @@ class BlockPropertyTest {
                                 DataType.BIGINT, start, increment, 1, LENGTH, cycle, 50, false)));
     }
 
-    /** A request of a driver: a new one, or one that was asked before. */
+    /** A driver's request: a new one, or a retry. */
     private Answer step() {
         now += random.nextInt(10) == 0 ? 20_000 : random.nextInt(300);
         if (random.nextInt(5) == 0 && !history.isEmpty()) {
@@ -183,7 +183,7 @@ class BlockPropertyTest {
         return answer;
     }
 
-    /** Values count from the end at which the sequence started. */
+    /** Marks values as issued, indexed from the bound at which the sequence started. */
     private void take(long first, long count, long increment) {
         if (count == 0) {
             return;

@@ -48,7 +48,7 @@ class BlockTest {
     private long calls;
 
     @Test
-    void setsABlockAsideAndGoesOnBehindIt() {
+    void reservesABlockAndContinuesAfterIt() {
         one(state, createSequence(call(1), "s", cached()));
 
         assertThat(one(state, reserve(call(2), "s", 500, 10_000)))
@@ -58,7 +58,7 @@ class BlockTest {
     }
 
     @Test
-    void tellsAboutTheCacheWithASingleValue() {
+    void reportsTheCacheSizeWithASingleValue() {
         one(state, createSequence(call(1), "s", cached()));
         one(state, createSequence(call(2), "strict", Requests.plain()));
 
@@ -67,7 +67,7 @@ class BlockTest {
     }
 
     @Test
-    void tellsAboutTheCacheWithTheValuesOfSeveralCallersTogether() {
+    void reportsTheCacheSizeWithACombinedDraw() {
         one(state, createSequence(call(1), "s", cached()));
 
         assertThat(one(state, next(call(2), "s", 7))).isEqualTo(block(1, 7, 0, 50));
@@ -80,7 +80,7 @@ class BlockTest {
     }
 
     @Test
-    void tellsNothingAboutTheCacheWithValuesThatGoOverTheEndOfACycle() {
+    void omitsTheCacheSizeWhenADrawWrapsAround() {
         one(state, createSequence(call(1), "s", definition(10, 50, false, true)));
 
         assertThat(one(state, next(call(2), "s", 8))).isEqualTo(block(1, 8, 0, 50));
@@ -137,7 +137,7 @@ class BlockTest {
     }
 
     @Test
-    void neverGoesOverTheEndOfACycle() {
+    void blockNeverWrapsAroundACycle() {
         one(state, createSequence(call(1), "s", definition(120, 50, false, true)));
         one(state, reserve(call(2), "s", 100, 10_000));
 
@@ -148,14 +148,14 @@ class BlockTest {
     }
 
     @Test
-    void refusesABlockOfNothing() {
+    void refusesAnEmptyBlockAndAnUnknownSequence() {
         one(state, createSequence(call(1), "s", cached()));
         assertThat(sqlStateOf(one(state, reserve(call(2), "s", 0, 10_000)))).isEqualTo("22023");
         assertThat(sqlStateOf(one(state, reserve(call(3), "gone", 1, 10_000)))).isEqualTo("42P01");
     }
 
     @Test
-    void holdsWhateverTakesSomethingFromDrivers() {
+    void holdsChangesThatInvalidateLeasedBlocks() {
         one(state, START, createSequence(call(1), "s", cached()));
         one(state, START, reserve(call(2), "s", 500, 10_000));
 
@@ -197,9 +197,9 @@ class BlockTest {
                 .isEqualTo(new Answer.Held(END, Answers.DONE));
     }
 
-    /** The driver that has the block goes on with it, whatever has the name by then. */
+    /** A driver keeps issuing its block, even if another sequence has the name by then. */
     @Test
-    void holdsWhoeverDropsOrCreatesItAgain() {
+    void holdsARepeatedDropOrCreateOfADroppedSequence() {
         reserved();
 
         assertThat(one(state, dropSequence(call(3), "s")))
@@ -212,9 +212,9 @@ class BlockTest {
                 .isEqualTo(new Answer.Held(END, Answers.DONE));
     }
 
-    /** Whoever gave up waiting must not learn from his second try that it is done. */
+    /** A client that stopped waiting must not get an early confirmation by repeating the change. */
     @Test
-    void holdsWhatFindsItselfDoneAlready() {
+    void holdsACommandWhoseChangeWasAlreadyMade() {
         reserved();
         Command give = new SetSequenceOwnerCommand(call(3), "public", "s", 4);
         assertThat(one(state, give)).isEqualTo(new Answer.Held(END, Answers.DONE));
@@ -241,15 +241,15 @@ class BlockTest {
                 .isEqualTo(new Answer.Held(END, EXISTS));
     }
 
-    /** An application asks for its sequences whenever it starts. */
+    /** An application runs CREATE SEQUENCE IF NOT EXISTS at every start. */
     @Test
-    void doesNotHoldWhoFindsItsSequenceInUse() {
+    void doesNotHoldCreateIfNotExistsOfALeasedSequence() {
         reserved();
         assertThat(one(state, createIfNotExists(call(3)))).isEqualTo(Answers.alreadyExists(NAME));
     }
 
     @Test
-    void holdsOrdersForTheBlocksOfTheSequenceBefore() {
+    void holdsCommandsForTheLeasesOfADroppedPredecessor() {
         reserved();
         one(state, dropSequence(call(3), "s"));
         one(state, createSequence(call(4), "s", cached()));
@@ -262,7 +262,7 @@ class BlockTest {
     }
 
     @Test
-    void remembersTheBlocksOfADroppedSequenceUntilTheyAreOver() {
+    void remembersTheLeasesOfADroppedSequenceUntilTheyExpire() {
         reserved();
         one(state, dropSequence(call(3), "s"));
 

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What clients were promised, kept in the simplest way: every first answer is remembered for ever,
- * and every further one is held against it.
+ * A simple model of the guarantees to clients. It remembers the first answer to every request, and
+ * compares the answers to retries with it.
  */
 final class ClientModel {
     private record Call(long registration, long number) {}
@@ -47,19 +47,19 @@ final class ClientModel {
     /** How many answers were held back. */
     long helds;
 
-    /** How often nothing was reserved as the sequence was strict. */
+    /** How many reservations got no values because the sequence was strict. */
     long refusals;
 
     /** How many numbers were settled or made void. */
     long ended;
 
-    /** How often a key got the number that it had. */
+    /** How often an idempotency key got its existing number. */
     long sameNumbers;
 
     /** How many grants were found to follow the one before. */
     long grants;
 
-    /** Holds the answers against the promises; the state is asked for definitions only. */
+    /** Checks the answers against the guarantees. Reads only definitions from the state. */
     void check(Batch batch, List<Answer> answers, GroupState state) {
         timeMillis = Math.max(timeMillis, batch.logTimeMillis());
         lastSeen.values().removeIf(seen -> timeMillis - seen > StateLimits.TICKET_RETENTION_MILLIS);
@@ -97,7 +97,7 @@ final class ClientModel {
         }
     }
 
-    /** The command without who asks, and for which database. */
+    /** The command without its wrappers for the user and the database. */
     static Command bare(Command command) {
         Command asked = command instanceof AsUserCommand as ? as.command() : command;
         return asked instanceof ForDatabaseCommand of ? of.command() : asked;
@@ -134,7 +134,7 @@ final class ClientModel {
         return moved;
     }
 
-    /** Returns whether this is the first answer to the ticket. */
+    /** Returns whether this is the first answer to the request id. */
     private boolean checkTicket(Ticket ticket, Answer answer) {
         long registration = ticket.registration();
         if (!lastSeen.containsKey(registration)) {
@@ -158,9 +158,7 @@ final class ClientModel {
         return false;
     }
 
-    /**
-     * The first number of a key is the next one, and the others are the same as long as it holds.
-     */
+    /** A new idempotency key gets the next number, and keeps it until the key expires. */
     private void checkKey(
             NumberForCommand asked, Answer.Granted granted, Set<Long> moved, GroupState state) {
         Keyed key = new Keyed(granted.sequenceId(), asked.key());
@@ -185,7 +183,7 @@ final class ClientModel {
         }
     }
 
-    /** Of a strict sequence nothing is reserved, and so the next grant follows the last one. */
+    /** A strict sequence reserves nothing, so the next draw follows the last one. */
     private void checkReserved(Answer.Reserved reserved, Set<Long> moved, GroupState state) {
         if (reserved.count() > 0) {
             checkNoGapNoOverlap(granted(reserved), moved, state);
@@ -196,13 +194,13 @@ final class ClientModel {
         }
     }
 
-    /** Of a sequence that does not cycle, each grant starts where the one before ended. */
+    /** Unless the sequence cycles, each draw starts where the previous one ended. */
     private void checkNoGapNoOverlap(Answer.Granted granted, Set<Long> moved, GroupState state) {
         long id = granted.sequenceId();
         Sequence sequence = state.sequences().find(id);
         if (sequence == null || moved.contains(id) || sequence.definition().cycle()) {
             nextValues.remove(id);
-            return; // dropped or moved in the same batch, or its values come again
+            return; // dropped or moved in the same batch, or it cycles
         }
         BigInteger first = BigInteger.valueOf(granted.first());
         BigInteger start = BigInteger.valueOf(sequence.definition().start());

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sequences that are created together, on two groups: whatever dies, and in whatever order two
- * nodes take the steps, there are in the end those before the first that could not be created.
+ * Creates several sequences in two groups. Whichever nodes crash, and however the steps of two
+ * coordinators interleave, exactly the sequences before the first failing one are created.
  */
 @Timeout(120)
 class CreationTaskTest {
@@ -35,13 +35,13 @@ class CreationTaskTest {
     private static final List<String> RIGHT = namesIn(2);
     private static final String THERE = RIGHT.get(3);
 
-    /** The last two come behind one that is there, one of them in a group of its own. */
+    /** The last two names follow an existing sequence, and belong to different groups. */
     private static final List<String> ASKED =
             List.of(LEFT.get(0), RIGHT.get(0), LEFT.get(1), THERE, LEFT.get(2), RIGHT.get(1));
 
     private static final int CREATED = ASKED.indexOf(THERE);
 
-    /** A node that works on tasks, one entry of one log at a time, as {@link TaskCommands} does. */
+    /** A coordinator that applies the commands of {@link TaskCommands}, one log entry at a time. */
     private static final class Node {
         private final TaskWorld world;
         private final Deque<Map.Entry<Integer, Command>> left = new ArrayDeque<>();
@@ -82,7 +82,7 @@ class CreationTaskTest {
             if (answer instanceof Answer.Prepared prepared) {
                 findings.add(prepared.finding());
             } else if (!(answer instanceof Answer.Done)) {
-                task = null; // the other one is further
+                task = null; // the other coordinator is ahead
             }
         }
     }
@@ -122,7 +122,7 @@ class CreationTaskTest {
     }
 
     @Test
-    void createsThoseBeforeTheFirstThatIsThereWhereverNodesDie() {
+    void createsTheSequencesBeforeTheFirstExistingOneDespiteCrashes() {
         for (int first = 0; first <= STEPS; first++) {
             for (int second = 0; second <= STEPS; second++) {
                 TaskWorld world = world();
@@ -140,7 +140,7 @@ class CreationTaskTest {
         }
     }
 
-    /** Who has drawn from one finds all that come before it. */
+    /** A client that can draw from one sequence never finds an earlier one missing. */
     @Test
     void createsTheSameInEveryOrderOfTheStepsOfTwoNodes() {
         for (int order = 0; order < 1 << STEPS; order++) {

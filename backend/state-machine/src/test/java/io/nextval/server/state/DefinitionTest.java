@@ -57,7 +57,7 @@ class DefinitionTest {
     }
 
     @Test
-    void refusesANameThatIsTakenUnlessToldNotTo() {
+    void refusesADuplicateNameUnlessIfNotExistsIsGiven() {
         one(state, createSequence(call(++calls), "orders", plain()));
 
         Answer refused = one(state, createSequence(call(++calls), "orders", plain()));

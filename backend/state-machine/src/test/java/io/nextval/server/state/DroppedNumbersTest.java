@@ -36,7 +36,7 @@ class DroppedNumbersTest {
     private long calls;
 
     @Test
-    void tellsTheLastNumberAndTheWayToGoOnBehindIt() {
+    void reportsTheLastNumberAndHowToContinueAfterIt() {
         one(state, new RememberDropsCommand());
         drop("orders", plain(), 4711);
 
@@ -58,7 +58,7 @@ class DroppedNumbersTest {
     }
 
     @Test
-    void remembersNothingBeforeAllNodesDo() {
+    void remembersNothingBeforeTheLogEnablesIt() {
         drop("orders", plain(), 4711);
         one(state, new RememberDropsCommand());
 
@@ -66,16 +66,16 @@ class DroppedNumbersTest {
     }
 
     @Test
-    void hasNothingToTellOfASequenceThatGaveNothing() {
+    void givesNoNoticeIfTheDroppedSequenceIssuedNothing() {
         one(state, new RememberDropsCommand());
         drop("orders", plain(), 0);
 
         assertThat(create("orders", plain())).isEmpty();
     }
 
-    /** Tools create and drop again what they find missing, and must not cover the traces. */
+    /** Tools create and drop missing sequences again, which must not erase the furthest value. */
     @Test
-    void remembersTheFarthestOfThoseThatHadTheName() {
+    void remembersTheFurthestValueOfAllSequencesWithTheName() {
         one(state, new RememberDropsCommand());
         drop("orders", plain(), 4711);
         drop("orders", plain(), 3);
@@ -88,7 +88,7 @@ class DroppedNumbersTest {
     }
 
     @Test
-    void hasNothingToTellWhereNoNumberCanComeTwice() {
+    void givesNoNoticeIfNoNumberCanRepeat() {
         one(state, new RememberDropsCommand());
         drop("orders", plain(), 100);
 
@@ -97,9 +97,9 @@ class DroppedNumbersTest {
         assertThat(create("orders", bounded(-1, -1, -1000, -1, false))).isEmpty();
     }
 
-    /** An application that asks for every 50th number uses those between by itself. */
+    /** An application that draws every 50th number generates those in between locally. */
     @Test
-    void leavesRoomForTheLongerStep() {
+    void suggestsARestartAfterTheLongerStep() {
         one(state, new RememberDropsCommand());
         drop("orders", plain(), 100);
         assertThat(create("orders", bounded(1, 50, 1, MAX, false)).get(0))
@@ -132,7 +132,7 @@ class DroppedNumbersTest {
     }
 
     @Test
-    void remembersWhatWentWithItsSchemaOrWithOthers() {
+    void remembersSequencesThatATaskDropped() {
         one(state, new RememberDropsCommand());
         for (String schema : List.of("app", "public")) {
             for (String name : List.of("a", "b", "c")) {
@@ -169,7 +169,7 @@ class DroppedNumbersTest {
     }
 
     @Test
-    void remembersAsManyNamesAsTheLimitTheLatestOnes() {
+    void evictsTheOldestNameAtTheLimit() {
         one(state, new RememberDropsCommand());
         int limit = StateLimits.DROPPED_NUMBERS_MAX;
         for (int i = 0; i <= limit; i++) {
@@ -193,13 +193,13 @@ class DroppedNumbersTest {
         assertThat(create("orders", plain())).hasSize(1);
     }
 
-    /** Lets log time pass, after which the client registers anew. */
+    /** Advances log time, and registers the client again. */
     private void passTo(long logTimeMillis) {
         Answer answer = one(state, logTimeMillis, Requests.register(1));
         registration = ((Answer.Registered) answer).registration();
     }
 
-    /** Creates the sequence, draws so many numbers at once, and drops it. */
+    /** Creates the sequence, draws this many numbers at once, and drops it. */
     private void drop(String name, SequenceDefinition definition, long numbers) {
         if (state.sequenceInfo("public", name) == null) {
             one(state, createSequence(ticket(), name, definition));
@@ -226,7 +226,7 @@ class DroppedNumbersTest {
         return messages;
     }
 
-    /** The next call; all before it are settled. */
+    /** The next request id, which acknowledges all earlier calls. */
     private Ticket ticket() {
         calls++;
         return new Ticket(registration, calls, calls);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 
-/** A sequence that keeps accounts is told what became of its numbers. */
+/** Settling, voiding and forgetting the numbers of a sequence with accounts. */
 @Timeout(60)
 class EndedNumbersTest {
     private static final String NAME = "invoices";
@@ -118,7 +118,7 @@ class EndedNumbersTest {
     }
 
     @Test
-    void aRetryIsAnsweredAsTheFirstTimeAndTheSameWordsAgainChangeNothing() {
+    void aRetryGetsTheFirstAnswerAndSettlingAgainChangesNothing() {
         create();
         draw(1);
         Command settle = end(null, 1L);
@@ -145,7 +145,7 @@ class EndedNumbersTest {
     }
 
     @Test
-    void whoMayNotDrawMaySettleNothingAndOnlyTheOwnerForgets() {
+    void settlingNeedsTheDrawPrivilegeAndForgettingNeedsOwnership() {
         create();
         draw(2);
         assertThat(sqlStateOf(one(state, as(5, end(null, 1L))))).isEqualTo("42501");
@@ -180,7 +180,7 @@ class EndedNumbersTest {
     }
 
     @Test
-    void aFallingSequenceIsSettledDownwardsToTheEndOfItsRange() {
+    void aDescendingSequenceIsSettledToTheEndOfItsRange() {
         create(accounts(Long.MIN_VALUE + 2, -1, Long.MIN_VALUE, MAX));
         draw(3);
         settle(Long.MIN_VALUE + 2, Long.MIN_VALUE + 1);
@@ -190,7 +190,7 @@ class EndedNumbersTest {
     }
 
     @Test
-    void accountsBeginAndEndWhenTheOwnerSaysSo() {
+    void alterSequenceEnablesAndDisablesAccounts() {
         create(plain());
         draw(3);
         assertThat(messageOf(settle(1L))).contains("keeps no accounts");
@@ -237,9 +237,9 @@ class EndedNumbersTest {
         assertThat(state.sequences().accountBook().bytes()).isZero();
     }
 
-    /** Forgetting makes room again. */
+    /** Forgetting accounts frees capacity. */
     @Test
-    void numbersWithoutRoomForTheirAccountsAreRefused() {
+    void drawsAreRefusedWhenAccountsReachTheGroupLimit() {
         create();
         long room = StateLimits.ACCOUNT_BYTES_PER_GROUP_MAX / 16;
         for (long drawn = 0; drawn < room; drawn += StateLimits.ACCOUNTS_PER_DRAW_MAX) {

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Snapshots that are begun at any entry of any history, and written at any later one, are those of
- * the entry at which they were begun.
+ * A snapshot contains the state at the entry where it began, however many entries are applied
+ * before it is written.
  */
 class FrozenStateTest {
     private static final int ENTRIES = 80;
@@ -29,18 +29,16 @@ class FrozenStateTest {
     private record Begun(int entry, SnapshotWriter snapshot) {}
 
     @Property(tries = 1_000)
-    void aSnapshotOfSequencesIsThatOfItsEntryHoweverLateItIsWritten(@ForAll long seed)
-            throws IOException {
+    void aSequencerSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(1, seed);
     }
 
     @Property(tries = 200)
-    void aSnapshotOfTheCatalogIsThatOfItsEntryHoweverLateItIsWritten(@ForAll long seed)
-            throws IOException {
+    void aCatalogSnapshotIgnoresEntriesAppliedAfterItBegan(@ForAll long seed) throws IOException {
         check(GroupState.CATALOG_GROUP, seed);
     }
 
-    /** Snapshots of states that stand still would prove nothing. */
+    /** The test proves nothing unless states change while snapshots are pending. */
     @AfterContainer
     static void hadSomethingToCheck() {
         assertThat(written).isGreaterThan(5_000);
@@ -59,7 +57,7 @@ class FrozenStateTest {
             byte[] bytes = BatchCodec.encode(batch);
             history.answered(batch, state.apply(batch));
             replay.apply(BatchCodec.decode(ByteBuffer.wrap(bytes)));
-            // Restored from its bytes, so that the replay itself never has anything begun.
+            // Restored from its bytes, so that the reference never has a pending snapshot.
             byte[] now = replay.snapshot();
             replay = GroupState.restore(now);
             expected.add(now);

@@ -28,7 +28,7 @@ import java.util.UUID;
 class GenesisTest {
 
     @Test
-    void aNewGroupOwnsNothingAndSaysSoWithoutUsingTheTicket() {
+    void aGroupWithoutSlotsAnswersMovedWithoutConsumingTheRequestId() {
         GroupState state = GroupState.empty(1);
         one(state, register(1));
         assertThat(one(state, createSequence(call(1), "orders", plain()))).isEqualTo(Answers.MOVED);
@@ -41,7 +41,7 @@ class GenesisTest {
     }
 
     @Test
-    void ownsTheRunsOfTheOneBatchThatGaveThem() {
+    void adoptsSlotsFromOneBatchOnly() {
         GroupState state = GroupState.empty(2);
         state.apply(
                 new Batch(

@@ -27,7 +27,7 @@ import io.nextval.wire.Ticket;
 import java.util.Arrays;
 import java.util.List;
 
-/** The third pair of short histories: users, owners, grants, blocks and answers that are held. */
+/** Golden histories of users, owners, grants, blocks and held answers. */
 final class GoldenAccess {
     private static final int USAGE = Privileges.USAGE;
     private static final int UPDATE = Privileges.UPDATE;

@@ -21,7 +21,7 @@ import io.nextval.wire.Ticket;
 
 import java.util.List;
 
-/** The fifth pair of short histories: drops and creations while blocks are good, settled tasks. */
+/** Golden histories of drops and creations during leases, and of acknowledged tasks. */
 final class GoldenBlocks {
     private GoldenBlocks() {}
 

@@ -12,7 +12,7 @@ import io.nextval.wire.Ticket;
 
 import java.util.List;
 
-/** A short history of sequences that are dropped, created anew and drawn from. */
+/** A short history of sequences that are dropped, recreated and drawn from. */
 final class GoldenDrops {
     private GoldenDrops() {}
 

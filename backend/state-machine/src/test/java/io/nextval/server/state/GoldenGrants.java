@@ -20,7 +20,7 @@ import io.nextval.wire.Ticket;
 
 import java.util.List;
 
-/** The fourth pair of short histories: grants on several sequences and on several schemas. */
+/** Golden histories of grants on several sequences and on several schemas. */
 final class GoldenGrants {
     private static final GrantChange GRANT =
             new GrantChange(false, Privileges.USAGE | Privileges.SELECT, List.of(0L, 6L));

@@ -27,7 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 
-/** Two short histories that have a bit of everything, and how they are kept as text. */
+/** Two golden histories of the basic commands, and the text format of all golden files. */
 public final class GoldenHistory {
     private static final HexFormat HEX = HexFormat.of();
     private static final int LINE_BYTES = 48;
@@ -116,7 +116,7 @@ public final class GoldenHistory {
         return lines;
     }
 
-    /** In the words of the time when most files were written, which had fewer options. */
+    /** Formats a command as the golden files do, without the defaults of later options. */
     private static String words(Command command) {
         return command.toString()
                 .replace("AsUserCommand[", "As[")
@@ -129,7 +129,7 @@ public final class GoldenHistory {
                 .replace(", keepKeysSeconds=null, accounts=null", "");
     }
 
-    /** The bytes behind each line that is this word. */
+    /** Decodes the hex block after each line that equals this word. */
     public static List<byte[]> bytesOf(String word, List<String> lines) {
         List<byte[]> found = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -152,8 +152,8 @@ public final class GoldenHistory {
     }
 
     /**
-     * @param nth which of those that the group registered; the fifth is client 1 once more, and the
-     *     ninth is none
+     * @param nth the position in the order of registration; the fifth is client 1 again, and the
+     *     ninth never registered
      */
     private static Ticket ticket(long nth, long call, long answeredBelow) {
         long registration = Requests.registration(nth == 5 ? 1 : nth, nth);

@@ -24,7 +24,7 @@ import io.nextval.wire.Ticket;
 
 import java.util.List;
 
-/** The second pair of short histories: schemas, tasks, altered sequences and comments. */
+/** Golden histories of schemas, tasks, altered sequences and comments. */
 final class GoldenTasks {
     private GoldenTasks() {}
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 
-/** What a key gets, and for how long. */
+/** The numbers of idempotency keys, and their expiry. */
 @Timeout(60)
 class KeysTest {
     private static final long DAY_MILLIS = 86_400_000;
@@ -53,7 +53,7 @@ class KeysTest {
         return ((Answer.Granted) answer).first();
     }
 
-    /** The client was idle for so long that it is not known any more. */
+    /** Opens a new client session after the old one has expired. */
     private void register() {
         Answer answer = one(state, Requests.register(1));
         registration = ((Answer.Registered) answer).registration();
@@ -77,7 +77,7 @@ class KeysTest {
     }
 
     @Test
-    void aKeyHasItsNumberForAsLongAsTheSequenceSays() {
+    void aKeyKeepsItsNumberForTheKeepKeysDuration() {
         assertThat(numberFor("a")).isEqualTo(1);
         pass(10 * DAY_MILLIS);
         assertThat(numberFor("a")).isEqualTo(1);
@@ -95,7 +95,7 @@ class KeysTest {
     }
 
     @Test
-    void whatIsOverMakesRoomBitByBit() {
+    void theSweepGraduallyRemovesEndedAndExpiredKeys() {
         for (int i = 0; i < 1_000; i++) {
             assertThat(numberFor("key " + i)).isEqualTo(i + 1);
         }
@@ -115,7 +115,7 @@ class KeysTest {
     }
 
     @Test
-    void withoutRoomOnlyKnownKeysGetTheirNumber() {
+    void onlyKnownKeysGetTheirNumberAtCapacity() {
         assertThat(numberFor("a")).isEqualTo(1);
         Command known = new NumberForCommand(0, false, "public", "s", "a", true);
         Command fresh = new NumberForCommand(0, false, "public", "s", "b", true);
@@ -129,7 +129,7 @@ class KeysTest {
     }
 
     @Test
-    void aDumpTakesKeysToAnotherGroupButForNumbersThatAreStillToCome() {
+    void aDumpCopiesKeysExceptThoseWhoseNumbersAreStillToBeIssued() {
         for (int i = 0; i < 700; i++) {
             assertThat(numberFor("key " + i)).isEqualTo(i + 1);
         }

@@ -29,9 +29,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Many keys, or with -Dnextval.keys=10000000 as many as a node keeps: their memory, what one entry
- * of the log waits for at most while they come, while a snapshot is written and while they are
- * swept, and how long a node reads them.
+ * Measures many idempotency keys: their memory, the time to read their snapshot, and the longest
+ * log entry while they are added and while a snapshot is written. {@code -Dnextval.keys=10000000}
+ * tests a group's limit.
  */
 @Timeout(600)
 class LargeKeysTest {
@@ -42,14 +42,14 @@ class LargeKeysTest {
 
     @TempDir private Path directory = Path.of("");
 
-    /** The compiler steps in now and then. */
+    /** Allows for a few pauses caused by the JIT compiler. */
     private static final int SLOW_MAX = 5;
 
     private long longest;
     private int slow;
 
     @Test
-    void millionsOfKeysHoldUpNobody() throws IOException {
+    void manyKeysDoNotStallTheApplyingThread() throws IOException {
         GroupState state = readyGroup();
         one(state, createSequence(call(1), "s", plain()));
         long begin = System.nanoTime();

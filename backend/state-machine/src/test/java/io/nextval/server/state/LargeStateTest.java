@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Timeout;
 
 import java.lang.management.ManagementFactory;
 
-/** What everybody waits for while a snapshot is taken, in processor time of the applying thread. */
+/** Measures how long the start of a snapshot blocks the applying thread, in CPU time. */
 @Timeout(120)
 class LargeStateTest {
     private static final int SEQUENCES = 100_000;
     private static final long NANOS_MAX = 10_000_000;
 
     @Test
-    void aSnapshotOfAHundredThousandSequencesHoldsUpNobody() {
+    void aSnapshotOfAHundredThousandSequencesDoesNotStallTheApplyingThread() {
         GroupState state = readyGroup();
         for (int i = 1; i <= SEQUENCES; i++) {
             one(state, createSequence(new Ticket(Requests.CLIENT, i, i), "s" + i, plain()));

@@ -50,15 +50,15 @@ class LimitsTest {
     private static final int WINDOW = StateLimits.ANSWERS_PER_CLIENT_MAX;
     private final GroupState state = readyGroup();
 
-    /** A ticket that is forgotten while its call is still retried would be executed twice. */
+    /** A request whose answer expired while the driver still retries would be executed twice. */
     @Test
-    void remembersTicketsForTwiceAsLongAsDriversRetry() {
+    void remembersRequestIdsForTwiceAsLongAsDriversRetry() {
         assertThat(2L * ClientLimits.RETRY_TIMEOUT_MILLIS_MAX)
                 .isLessThanOrEqualTo(StateLimits.TICKET_RETENTION_MILLIS);
     }
 
     @Test
-    void refusesACallOfAClientThatSettlesNothing() {
+    void refusesACallOfAClientThatAcknowledgesNothing() {
         fillWindow();
 
         Answer refused = one(state, next(call(WINDOW + 1), "orders", 1));
@@ -82,7 +82,7 @@ class LimitsTest {
     }
 
     @Test
-    void refusesCallsOfAllClientsWhenAllTogetherSettleNothing() {
+    void refusesAllClientsWhenUnacknowledgedAnswersFillTheGroup() {
         one(state, createSequence(call(1), "orders", plain()));
         int clients = StateLimits.ANSWERS_PER_GROUP_MAX / WINDOW;
         for (int client = 2; client <= clients + 1; client++) {
@@ -115,9 +115,9 @@ class LimitsTest {
         assertThat(state.clients().size()).isEqualTo(1);
     }
 
-    /** However many programs a user starts, and even if others of its kind join in. */
+    /** Holds however many clients a user starts, and even if several users do the same. */
     @Test
-    void leavesRoomForTheClientsOfOtherUsers() {
+    void leavesCapacityForTheClientsOfOtherUsers() {
         for (long user = 1; user <= 3; user++) {
             Answer answer = one(state, new RegisterClientCommand(user, new UUID(user, 0)));
             for (int i = 1; answer instanceof Answer.Registered; i++) {
@@ -132,9 +132,9 @@ class LimitsTest {
         }
     }
 
-    /** Every node keeps them, and replays the same log if they do not fit. */
+    /** Every node stores the answers. If they overflowed its heap, a replay would do so again. */
     @Test
-    void keepsNoMoreAnswersOfAUserThanThereIsRoomForAndServesTheOthers() {
+    void limitsTheAnswersOfOneUserAndServesTheOthers() {
         one(state, createSequence(call(1), "orders", plain()));
         for (int client = 0; client < 70; client++) {
             long hostile = registration(5, client);
@@ -154,7 +154,7 @@ class LimitsTest {
         assertThat(restored.snapshot()).isEqualTo(state.snapshot());
     }
 
-    /** What is refused was not executed, and never is; what is settled makes room. */
+    /** A refused call is never executed, and acknowledging answers frees capacity. */
     @Test
     void keepsNoMoreAnswersOfAClientThanFit() {
         long client = registration(0, 2);
@@ -275,9 +275,9 @@ class LimitsTest {
         assertThat(GroupState.restore(snapshot).schemas()).hasSize(StateLimits.SCHEMAS_MAX);
     }
 
-    /** What a client is told is kept until it says that it has it, and in every snapshot. */
+    /** An answer stays in the state, and in every snapshot, until its client acknowledges it. */
     @Test
-    void tellsTheFirstFewOfManyNotices() {
+    void listsOnlyTheFirstFewOfManyNotices() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));
         List<String> names =
@@ -292,7 +292,7 @@ class LimitsTest {
     }
 
     @Test
-    void warnsAFewTimesOfWhatIsNamedAgainAndAgain() {
+    void limitsTheWarningsForARepeatedName() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));
         one(catalog, new CreateUserCommand(call(1), "root", true, null));
@@ -310,9 +310,9 @@ class LimitsTest {
         return answer instanceof Answer.Done done ? done.notices() : List.of();
     }
 
-    /** One client may start tasks all day, and leaves room for those of others. */
+    /** So a client that starts many tasks leaves capacity for the tasks of others. */
     @Test
-    void forgetsTheOutcomeOfATaskWithItsTicket() {
+    void forgetsTheOutcomeOfATaskOnceItIsAcknowledged() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));
         Task nothing = new Task.DropSchemas(List.of("none"), true, true);
@@ -339,9 +339,9 @@ class LimitsTest {
         assertThat(restored.catalog().tasks().outcomes()).containsOnlyKeys(2L);
     }
 
-    /** Names of other tasks take memory on every node, and everybody may name what is missing. */
+    /** The names in queued tasks take memory on every node, and any user may list missing names. */
     @Test
-    void letsNoTaskWaitThatWouldTakeTooMuchMemory() {
+    void queuesNoTaskBeyondTheMemoryLimit() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         one(catalog, register(1));
         List<Target> names =
@@ -365,9 +365,9 @@ class LimitsTest {
                 .isEqualTo(new Answer.Started(started + 1L));
     }
 
-    /** A node says so when the keys of all its groups are as many as it keeps. */
+    /** A node sets {@code known} when its groups together hold as many keys as it allows. */
     @Test
-    void refusesNewKeysWhereThereIsNoRoomAndKnowsTheOthers() {
+    void refusesNewKeysAtCapacityButAnswersKnownOnes() {
         one(state, createSequence(call(1), "orders", plain()));
         assertThat(first(one(state, numberFor("a", false)))).isEqualTo(1);
         assertThat(sqlStateOf(one(state, numberFor("b", true)))).isEqualTo("54000");

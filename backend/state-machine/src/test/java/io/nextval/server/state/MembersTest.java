@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Nodes that join the cluster, start, leave and want to come back. */
+/** Nodes that join the cluster, start, leave and try to return. */
 @Timeout(60)
 class MembersTest {
     private final GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
@@ -45,7 +45,7 @@ class MembersTest {
     }
 
     @Test
-    void knowsWhoJoinedAndWhere() {
+    void recordsWhichNodesJoinedAndTheirZones() {
         assertThat(one(catalog, new AdmitNodeCommand(node("n3", 3), "east")))
                 .isEqualTo(Answers.DONE);
         assertThat(one(catalog, new AdmitNodeCommand(node("n2", 2), "west")))
@@ -61,7 +61,7 @@ class MembersTest {
     }
 
     @Test
-    void refusesASecondDirectoryUnderAnIdAndSaysTheWayOut() {
+    void refusesASecondDataDirectoryForANodeIdWithAHint() {
         Answer refused = one(catalog, new AdmitNodeCommand(node("n2", 9), ""));
 
         assertThat(messageOf(refused))
@@ -110,7 +110,7 @@ class MembersTest {
     }
 
     @Test
-    void remembersAsManyRemovedDirectoriesAsTheLimitTheLatestOnes() {
+    void evictsTheOldestRemovedDirectoryAtTheLimit() {
         List<Command> commands = new ArrayList<>();
         int limit = StateLimits.REMOVED_NODES_MAX;
         for (int i = 0; i <= limit; i++) {
@@ -127,7 +127,7 @@ class MembersTest {
     }
 
     @Test
-    void refusesAStartThatAnotherOneWasBefore() {
+    void refusesAStartWithAStaleStartCount() {
         Command third = start("n1", 1, 3);
 
         assertThat(one(catalog, third)).isEqualTo(Answers.DONE);
@@ -145,7 +145,7 @@ class MembersTest {
     }
 
     @Test
-    void setsHowManyMembersAGroupHas() {
+    void setsTheReplicationFactor() {
         assertThat(catalog.replicas()).isEqualTo(5);
         assertThat(setReplicas(7)).isEqualTo(Answers.DONE);
         assertThat(catalog.replicas()).isEqualTo(7);
@@ -158,7 +158,7 @@ class MembersTest {
     }
 
     @Test
-    void expectsAHostUntilANodeHasComeFromThere() {
+    void expectsAHostUntilANodeJoinsFromIt() {
         expect("DB4.example.");
         expect("db4.example");
         expect("2001:db8::5");
@@ -175,7 +175,7 @@ class MembersTest {
     }
 
     @Test
-    void expectsAsManyHostsAsTheLimitTheLatestOnes() {
+    void evictsTheOldestExpectedHostAtTheLimit() {
         for (int i = 0; i <= StateLimits.EXPECTED_HOSTS_MAX; i++) {
             expect("db" + i);
         }
@@ -187,7 +187,7 @@ class MembersTest {
     }
 
     @Test
-    void leavesTheClusterToSuperusers() {
+    void letsOnlySuperusersAlterTheCluster() {
         one(catalog, new CreateUserCommand(call(++calls), "root", true, null));
         one(catalog, new CreateUserCommand(call(++calls), "anna", false, null));
 
@@ -205,7 +205,7 @@ class MembersTest {
     }
 
     @Test
-    void writesWhatOlderNodesReadUntilMembersChange() {
+    void writesTheOldSnapshotFormatUntilAMembershipCommand() {
         assertThat(catalog.snapshot()[4]).isEqualTo((byte) 5);
         one(catalog, start("n1", 1, 1));
         assertThat(catalog.snapshot()[4]).isEqualTo((byte) 7);

@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which entries bring a sequence near its end. */
+/** Which log entries report that a sequence is close to exhaustion. */
 @Timeout(60)
 class NearEndsTest {
     private final GroupState state = Requests.readyGroup();
     private long calls;
 
     @Test
-    void notesEachMarkOnce() {
+    void reportsEachThresholdOnce() {
         assertThat(marks(bounded(1, 1, 1, 1000, false), 1000)).containsExactly(800L, 900L, 990L);
         assertThat(marks(bounded(-1, -1, -1000, -1, false), 1000))
                 .containsExactly(-800L, -900L, -990L);
@@ -37,14 +37,14 @@ class NearEndsTest {
     }
 
     @Test
-    void notesNothingOfSequencesThatCycleOrAreMeantToEnd() {
+    void ignoresCyclingAndVeryShortSequences() {
         assertThat(marks(bounded(1, 1, 1, 1000, true), 2000)).isEmpty();
         assertThat(marks(bounded(1, 1, 1, 99, false), 99)).isEmpty();
         assertThat(marks(bounded(1, 1, 1, 100, false), 100)).containsExactly(80L, 90L, 99L);
     }
 
     @Test
-    void notesJumpsBeyondAMark() {
+    void reportsJumpsPastAThreshold() {
         one(state, createSequence(ticket(), "s", bounded(1, 1, 1, 1000, false)));
         one(state, set(950));
         assertThat(state.nearEnds()).hasSize(1);
@@ -60,7 +60,7 @@ class NearEndsTest {
     }
 
     @Test
-    void notesSomeOfManyInAnEntry() {
+    void limitsTheReportsPerEntry() {
         List<Command> creates = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             creates.add(createSequence(ticket(), "s" + i, bounded(999, 1, 1, 1000, false)));
@@ -69,7 +69,7 @@ class NearEndsTest {
         assertThat(state.nearEnds()).hasSize(16);
     }
 
-    /** The values at which a sequence is noted that is drawn from so often. */
+    /** Draws this many times, and returns the values at which a threshold was reported. */
     private List<Long> marks(SequenceDefinition definition, int draws) {
         String name = "s" + calls;
         one(state, createSequence(ticket(), name, definition));

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Timeout;
 class NearestNameTest {
 
     @Test
-    void namesBelowThreeLettersAreNearToNone() {
+    void namesBelowThreeLettersGetNoSuggestion() {
         assertThat(nearest("a", "b", "ab", "s")).isNull();
         assertThat(nearest("ab", "a", "ac", "abc")).isNull();
     }
 
     @Test
-    void namesOfThreeAndFourLettersAreNearByOneEdit() {
+    void namesOfThreeAndFourLettersAllowOneEdit() {
         assertThat(nearest("abc", "axc", "xyc")).isEqualTo("axc");
         assertThat(nearest("abcd", "abc", "abxy")).isEqualTo("abc");
         assertThat(nearest("abc", "axy", "abcde", "a")).isNull();
@@ -30,7 +30,7 @@ class NearestNameTest {
     }
 
     @Test
-    void longerNamesAreNearByTwoEdits() {
+    void longerNamesAllowTwoEdits() {
         assertThat(nearest("ordres", "orders", "basket")).isEqualTo("orders");
         assertThat(nearest("abcde", "abxye", "abcxy")).isEqualTo("abcxy");
         assertThat(nearest("abcde", "axyze")).isNull();

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The privileges on one sequence as PostgreSQL keeps them: a list of who has what, in which the
- * owner stands like everybody else, with everything at first.
+ * The privileges on one sequence as PostgreSQL stores them: an access control list, in which the
+ * owner has an ordinary entry that starts with all privileges.
  */
 final class PostgresAcl {
     static final long EVERYBODY = 0;
@@ -18,7 +18,7 @@ final class PostgresAcl {
     private long owner;
 
     /**
-     * @param owner a user, or 0 for somebody who is nobody else
+     * @param owner a user id, or 0 for no owner
      */
     PostgresAcl(long owner) {
         this.owner = owner;
@@ -59,7 +59,7 @@ final class PostgresAcl {
         }
     }
 
-    /** What the old owner has goes to the new one, who keeps what it had. */
+    /** The new owner gets the old owner's privileges and keeps its own. */
     void changeOwner(long user) {
         if (user == owner) {
             return;

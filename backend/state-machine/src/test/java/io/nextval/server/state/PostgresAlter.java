@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 
 /**
- * PostgreSQL's {@code init_params} for ALTER SEQUENCE, retold with its variables and in its order,
- * in integers without bounds. An error leaves whatever was set so far; nobody may look at it then.
+ * A model of PostgreSQL's {@code init_params} for ALTER SEQUENCE, with its variables and order of
+ * checks, in arbitrary-precision integers. After an error, the other fields are meaningless.
  */
 final class PostgresAlter {
     DataType type;

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What sequences that keep accounts are told, for {@link RandomHistory}. */
+/** Generates commands on accounts for {@link RandomHistory}. */
 final class RandomAccounts {
     private RandomAccounts() {}
 

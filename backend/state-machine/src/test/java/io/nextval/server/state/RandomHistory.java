@@ -48,9 +48,9 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * Batches of what clients could send, chosen by a seed: new calls, retries of any earlier one, idle
- * times, definitions that cycle or end soon, and nonsense. It learns ids and registrations from the
- * answers, as clients do.
+ * Generates batches of client commands from a seed: new calls, retries of earlier ones, idle times,
+ * definitions that cycle or end soon, and invalid requests. It learns ids and session numbers from
+ * the answers, as clients do.
  */
 final class RandomHistory {
     private static final int CLIENTS = 5;
@@ -154,7 +154,7 @@ final class RandomHistory {
         return command;
     }
 
-    /** Some keys are asked for again and again. */
+    /** Draws with an idempotency key from a small set, so that keys repeat. */
     private Command numberFor() {
         return new NumberForCommand(
                 user() - 1,
@@ -165,7 +165,7 @@ final class RandomHistory {
                 random.nextInt(6) == 0);
     }
 
-    /** Some of what can be asked for a database is, and some draws only say that they come. */
+    /** Sometimes wraps a command for a database, or replaces a draw by a report of use. */
     private Command.Ticketed ofDatabase(Command.Ticketed command) {
         String database = "db" + random.nextInt(3);
         boolean can =
@@ -229,7 +229,7 @@ final class RandomHistory {
         return new NextCommand(ticket, id, count(), random.nextBoolean());
     }
 
-    /** Mostly the incarnation that there is, sometimes one that may be gone. */
+    /** Usually the id of the existing schema, sometimes one that may have been dropped. */
     private long schemaId(String schema) {
         return schema.equals("public") ? 0 : random.nextInt(1, 4);
     }
@@ -287,7 +287,7 @@ final class RandomHistory {
         return users;
     }
 
-    /** A step of a task: mostly the next one, sometimes one that comes again or out of turn. */
+    /** A step of a task: usually the next one, sometimes a duplicate or one out of order. */
     private Command step() {
         long task = Math.max(0, lastTask - random.nextInt(4) / 3);
         int kind = random.nextInt(5);

@@ -15,11 +15,11 @@ import io.nextval.wire.Ticket;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-/** What could be said of a few nodes, each with one of two data directories. */
+/** Generates membership commands for a few nodes, each with one of two data directories. */
 final class RandomMembers {
     private RandomMembers() {}
 
-    /** Something that nodes say by themselves. */
+    /** A command that a node proposes by itself. */
     static Command told(SplittableRandom random) {
         String id = id(random);
         UUID incarnation = new UUID(0, random.nextInt(2));
@@ -36,7 +36,7 @@ final class RandomMembers {
         };
     }
 
-    /** Something that users ask for. */
+    /** A command that a user sends. */
     static Command.Ticketed asked(Ticket ticket, SplittableRandom random) {
         return switch (random.nextInt(3)) {
             case 0 ->

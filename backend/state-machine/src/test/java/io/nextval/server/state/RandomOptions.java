@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What somebody could say in an ALTER SEQUENCE: a few options, many of them at an edge. */
+/** Generates options for ALTER SEQUENCE: a few at a time, often with boundary values. */
 final class RandomOptions {
     private static final List<DataType> TYPES =
             List.of(DataType.SMALLINT, DataType.INTEGER, DataType.BIGINT);
 
     private RandomOptions() {}
 
-    /** What PostgreSQL knows too, and how long keys are kept. */
+    /** PostgreSQL's options, plus ORDER and KEEP KEYS. */
     static SequenceOptions next(SplittableRandom random) {
         return next(random, null);
     }

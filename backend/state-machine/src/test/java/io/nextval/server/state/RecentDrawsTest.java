@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.Objects;
 
-/** What a group knows of how fast its sequences are used. */
+/** The draw rates that a group records for its sequences. */
 @Timeout(60)
 class RecentDrawsTest {
     private static final long HOUR = 3_600_000;
@@ -110,7 +110,7 @@ class RecentDrawsTest {
     }
 
     @Test
-    void tellsWhenADescendingSequenceEnds() {
+    void estimatesWhenADescendingSequenceIsExhausted() {
         begin(bounded(-1, -1, -1000, -1, false));
         assertThat(info().secondsLeftByHour()).isNull();
         draw(0, 100);
@@ -124,7 +124,7 @@ class RecentDrawsTest {
     }
 
     @Test
-    void tellsNoEndOfASequenceThatCycles() {
+    void estimatesNoExhaustionForACyclingSequence() {
         begin(bounded(1, 1, 1, 1000, true));
         draw(0, 100);
         assertThat(info().drawnLastHour()).isEqualTo(100);
@@ -132,7 +132,7 @@ class RecentDrawsTest {
         assertThat(TimeLeft.text(info())).isNull();
     }
 
-    /** A member that was away gets a snapshot; then its bytes must be those of the others. */
+    /** A lagging replica installs a snapshot, and must then have the same bytes as the others. */
     @Test
     void hasTheSameBytesAfterARestoreAtAnyTime() {
         begin(plain());
@@ -160,10 +160,10 @@ class RecentDrawsTest {
                 .isInstanceOfAny(Answer.Granted.class, Answer.Reserved.class);
     }
 
-    /** A client is forgotten after ten minutes. */
-    private void registerAt(long logTimeMillis, GroupState... members) {
-        for (GroupState member : members) {
-            Answer answer = one(member, logTimeMillis, Requests.register(1));
+    /** A client session expires after ten minutes. */
+    private void registerAt(long logTimeMillis, GroupState... replicas) {
+        for (GroupState replica : replicas) {
+            Answer answer = one(replica, logTimeMillis, Requests.register(1));
             registration = ((Answer.Registered) answer).registration();
         }
     }

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * One history on several replicas: equal answers, equal snapshots, and the clients' promises kept.
- */
+/** Replicas of one history have equal answers and snapshots, and keep the guarantees to clients. */
 class ReplicaTest {
     private static long retries;
     private static long grants;

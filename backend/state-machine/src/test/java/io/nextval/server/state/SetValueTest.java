@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 
-/** SETVAL has its place in the log once: a late retry of it is not another one. */
+/** A setval is executed once: a late retry does not set the value again. */
 @Timeout(60)
 class SetValueTest {
     private static final long USER = 5;
@@ -55,7 +55,7 @@ class SetValueTest {
     }
 
     @Test
-    void theSameHoldsForAUserWhoMaySetIt() {
+    void aSetvalByAnOrdinaryUserIsExecutedOnceToo() {
         one(
                 state,
                 new GrantOnSequenceCommand(

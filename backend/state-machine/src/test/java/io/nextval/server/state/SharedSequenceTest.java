@@ -26,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** For which databases sequences are drawn from, how long that counts, and what it keeps off. */
 /** A sequence that applications of several databases draw from, see {@link ForDatabaseCommand}. */
 @Timeout(60)
 class SharedSequenceTest {
@@ -36,7 +35,8 @@ class SharedSequenceTest {
         "5, 14, false, kept", "5, 15, false, done", "5, 9, true, kept", "5, 10, true, done",
         "-5, 86, false, kept", "-5, 85, false, done", "-5, 91, true, kept", "-5, 90, true, done",
     })
-    void onlyTheWayForwardIsOpen(long increment, long value, boolean called, String outcome) {
+    void setvalMovesASharedSequenceOnlyForward(
+            long increment, long value, boolean called, String outcome) {
         GroupState state = readyGroup();
         one(
                 state,
@@ -54,7 +54,7 @@ class SharedSequenceTest {
     }
 
     @Test
-    void theEndOfSixtyFourBitsIsNoWayBack() {
+    void detectsAMoveBackAtTheLargestValue() {
         GroupState state = readyGroup();
         one(state, createSequence(call(1), "s", Requests.plain()));
         one(state, new UseSequenceCommand(call(2), "public", "s", "b"));
@@ -64,7 +64,7 @@ class SharedSequenceTest {
     }
 
     @Test
-    void aStateOfTheVersionBeforeTakesDatabases() throws IOException {
+    void aStateFromAnOlderSnapshotCanRecordDatabases() throws IOException {
         GroupState state = GroupState.restore(kept("sequencer-blocks.txt"));
         assertThat(state.knowsDatabases()).isFalse();
         Answer registered = one(state, Requests.register(7));

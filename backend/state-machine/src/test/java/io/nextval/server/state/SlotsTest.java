@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 class SlotsTest {
 
     @Test
-    void putsNamesWhereTheyAlwaysWere() {
+    void keepsTheSlotsOfNamesStable() {
         assertThat(Slots.of("public", "orders")).isEqualTo(3141);
         assertThat(Slots.of("public", "invoices")).isEqualTo(2523);
         assertThat(Slots.of("app", "orders")).isEqualTo(1643);

@@ -13,9 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/**
- * Whatever the bytes are, they are a snapshot, and then this very one, or the format's exception.
- */
+/** Any input is either a snapshot that round-trips exactly, or is refused with a format error. */
 class SnapshotFuzzTest {
     private static final byte[][] SNAPSHOTS = {
         snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest(), withCounters()
@@ -38,7 +36,7 @@ class SnapshotFuzzTest {
     }
 
     @Property(tries = 40_000)
-    void wrongSnapshotsWithARightChecksumAreTheVeryOneOrRefused(@ForAll long seed) {
+    void mutatedSnapshotsWithAValidChecksumRoundTripOrAreRefused(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] bytes = SNAPSHOTS[random.nextInt(SNAPSHOTS.length)].clone();
         for (int changes = random.nextInt(1, 4); changes > 0; changes--) {

@@ -51,14 +51,14 @@ public class SnapshotTest {
 
     @ParameterizedTest
     @MethodSource("kept")
-    void writesWhatIsKept(String file, List<Batch> history) throws IOException {
+    void writesTheGoldenFiles(String file, List<Batch> history) throws IOException {
         assertThat(GoldenHistory.describe(GroupState.empty(group(file)), history))
                 .isEqualTo(golden(file));
     }
 
     @ParameterizedTest
     @MethodSource("kept")
-    void readsWhatIsKept(String file, List<Batch> history, int version) throws IOException {
+    void readsTheGoldenFiles(String file, List<Batch> history, int version) throws IOException {
         List<String> lines = golden(file);
         GroupState replayed = GroupState.empty(group(file));
         for (byte[] entry : GoldenHistory.bytesOf("entry", lines)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tasks of users who may not own what they drop, and of sequences with blocks under way. */
+/** Tasks that drop sequences of other owners, or sequences with unexpired leases. */
 @Timeout(60)
 class TaskAccessTest {
     private static final long OWNER = 1;
@@ -52,7 +52,7 @@ class TaskAccessTest {
     }
 
     @Test
-    void dropsWhatTheUserOwnsWhereverNodesDie() {
+    void dropsWhatTheUserOwnsDespiteCrashes() {
         for (int first = 0; first < 8; first++) {
             world = TaskWorld.empty();
             users();
@@ -71,7 +71,7 @@ class TaskAccessTest {
 
     /** As in PostgreSQL, where a schema's owner may drop whatever is in it. */
     @Test
-    void dropsASchemaOfItsOwnerWithTheSequencesOfOthers() {
+    void letsASchemaOwnerDropTheSequencesOfOtherUsersWithIt() {
         users();
         world.catalog(new AlterUserCommand(world.ticket(), "owner", true, false, null));
         assertThat(world.catalog(as(OWNER, new CreateSchemaCommand(world.ticket(), "app", false))))
@@ -142,7 +142,7 @@ class TaskAccessTest {
     }
 
     @Test
-    void holdsWhoeverDropsAgainWhatIsDropped() {
+    void holdsARepeatedDropUntilTheLeasesExpire() {
         users();
         world.passes(100_000);
         createCached("a");
@@ -161,7 +161,7 @@ class TaskAccessTest {
     }
 
     @Test
-    void holdsWhoeverDropsOrCreatesAgainWhatWasInADroppedSchema() {
+    void holdsDropsAndCreatesForTheLeasesOfADroppedSchema() {
         users();
         world.createSchema("app");
         world.passes(100_000);
@@ -197,7 +197,7 @@ class TaskAccessTest {
     }
 
     @Test
-    void reservesNothingOfWhatIsLocked() {
+    void reservesNoBlockOfALockedSequence() {
         users();
         createCached("a");
         world.start(drop(false, "a", "b"));

@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** GRANT and REVOKE on several sequences, of two groups, with nodes that die at any step. */
+/** GRANT and REVOKE on several sequences in two groups, with nodes that crash at any step. */
 @Timeout(120)
 class TaskGrantTest {
     private static final int USAGE = Privileges.USAGE;
@@ -34,7 +34,7 @@ class TaskGrantTest {
     private TaskWorld world = TaskWorld.empty();
 
     @Test
-    void grantsOnAllOfThemWhereverNodesDie() {
+    void grantsOnAllSequencesDespiteCrashes() {
         for (int first = 0; first <= STEPS; first++) {
             for (int second = 0; second <= STEPS; second++) {
                 start();
@@ -67,7 +67,7 @@ class TaskGrantTest {
         }
     }
 
-    /** As PostgreSQL: all names are looked up first, then each is looked at. */
+    /** As in PostgreSQL, all names are looked up before any privilege is checked. */
     @Test
     void namesTheFirstProblemAsPostgresDoes() {
         start();
@@ -81,7 +81,7 @@ class TaskGrantTest {
     }
 
     @Test
-    void passesOverWhatTheUserMayUseButNotGrant() {
+    void skipsSequencesThatTheUserMayUseButDoesNotOwn() {
         start();
         create(OTHER, "x");
         create(OTHER, "y");
@@ -103,7 +103,7 @@ class TaskGrantTest {
     }
 
     @Test
-    void grantsOnAllThatThereAreInASchema() {
+    void grantsOnAllExistingSequencesOfASchema() {
         start();
         world.createSchema("app");
         world.create("app", "inside");
@@ -124,9 +124,9 @@ class TaskGrantTest {
         assertThat(may(THIRD, "app", "inside")).isFalse();
     }
 
-    /** What is said of those that are passed over does not grow without a limit. */
+    /** The number of warnings about skipped sequences is bounded. */
     @Test
-    void warnsOfTheFirstOnesInASchemaOnly() {
+    void warnsAboutOnlyTheFirstSkippedSequencesOfASchema() {
         start();
         GrantChange toOther = new GrantChange(false, USAGE, List.of(OTHER));
         for (int i = 0; i < 2 * StateLimits.DEPENDENTS_NAMED_MAX; i++) {
@@ -145,7 +145,7 @@ class TaskGrantTest {
     }
 
     @Test
-    void holdsARevokeAsLongAsAnyBlockMayBeUsedAndNoGrant() {
+    void holdsARevokeButNotAGrantUntilTheLeasesExpire() {
         for (int died = 0; died < STEPS; died++) {
             start();
             world.passes(100_000);
@@ -167,7 +167,7 @@ class TaskGrantTest {
     }
 
     @Test
-    void drawsGoOnMeanwhileAndNothingIsReservedUnderARevoke() {
+    void drawsContinueDuringTheTaskAndARevokeBlocksReservations() {
         for (boolean revoke : new boolean[] {false, true}) {
             start();
             createCached("x");

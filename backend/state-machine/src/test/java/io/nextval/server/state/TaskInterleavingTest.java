@@ -14,18 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tasks with nodes that die at any step, with two nodes that both work on them in any order of
- * their steps, and with somebody else's request at any point between.
+ * Tasks with nodes that crash at any step, with two coordinators in every interleaving, and with
+ * another client's request between any two steps.
  */
 @Timeout(120)
 class TaskInterleavingTest {
     private static final String LEFT = nameIn(1);
     private static final String RIGHT = nameIn(2);
 
-    /** More than a task has, so that the last ways go over its end. */
+    /** More steps than a task has, so that the last cases run past its end. */
     private static final int STEPS = 10;
 
-    /** What is dropped, and whether that can be. */
+    /** What a task drops, and whether it commits. */
     private enum Drop {
         BOTH(true),
         ONE_MISSING(false),
@@ -51,7 +51,7 @@ class TaskInterleavingTest {
         }
     }
 
-    /** What somebody else asks for in between. */
+    /** The request that another client sends between two steps. */
     private enum Other {
         NEXT,
         CREATE,
@@ -74,7 +74,7 @@ class TaskInterleavingTest {
 
     @ParameterizedTest
     @EnumSource
-    void isAllOrNothingWhereverNodesDie(Drop drop) {
+    void isAllOrNothingDespiteCrashes(Drop drop) {
         for (int first = 0; first <= STEPS; first++) {
             for (int second = 0; second <= STEPS; second++) {
                 TaskWorld world = world();
@@ -126,7 +126,7 @@ class TaskInterleavingTest {
                     for (String name : List.of(LEFT, RIGHT, "missing")) {
                         assertThat(world.exists("app", name)).isFalse();
                     }
-                } else if (done) { // who came when it was gone already could make another
+                } else if (done) { // a CREATE that arrived after the drop made a new sequence
                     assertThat(world.exists("app", LEFT)).isEqualTo(made && other == Other.CREATE);
                     assertThat(world.exists("app", RIGHT))
                             .isEqualTo(made && other == Other.CREATE_RIGHT);
@@ -141,7 +141,7 @@ class TaskInterleavingTest {
         assertThat(busy).as("requests that met a lock").isGreaterThan(5);
     }
 
-    /** Two requests one after the other: none is told "gone" when another was told "there". */
+    /** Of two consecutive draws, one must not succeed while the other finds its sequence gone. */
     private static void assertNothingIsSeenInPart(TaskWorld now, Drop drop) {
         TaskWorld world = now.copy();
         Answer left = world.next("app", LEFT);
@@ -163,7 +163,7 @@ class TaskInterleavingTest {
         assertNothingIsLocked(world);
     }
 
-    /** What is there can be used again, and what is not can be created. */
+    /** Existing sequences can be used again, and missing ones can be created. */
     private static void assertNothingIsLocked(TaskWorld world) {
         if (world.schemas().stream().noneMatch(schema -> schema.name().equals("app"))) {
             assertThat(world.create("app", LEFT, 1)).isEqualTo(Answers.BUSY);

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node that works on the tasks of a {@link TaskWorld}, one entry of one log at a time. It looks
- * at the catalog when it begins with the preparing or the finishing, and may be outdated then.
+ * A coordinator for the tasks of a {@link TaskWorld}, which applies one log entry at a time. It
+ * reads the catalog only at the start of the prepare and finish phases, so its view may be stale.
  */
 final class TaskRunner {
     private final TaskWorld world;
@@ -40,7 +40,7 @@ final class TaskRunner {
         }
     }
 
-    /** False if the part that this belongs to is over. */
+    /** Runs one step, and returns false if the phase has ended. */
     private boolean step(TaskInfo begun) {
         while (nextGroup <= TaskWorld.GROUPS) {
             int group = nextGroup++;

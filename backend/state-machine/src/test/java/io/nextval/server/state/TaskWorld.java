@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A catalog and two sequencer groups as bare states. A copy is made through snapshots, so that
- * whatever happens next may happen to either.
+ * A catalog and two sequencer groups as plain state machines. A copy is made through snapshots, and
+ * is independent of the original.
  */
 final class TaskWorld {
     static final int GROUPS = 2;
@@ -137,7 +137,7 @@ final class TaskWorld {
         return started(new BeginTaskCommand(ticket(), task));
     }
 
-    /** For a user who is no superuser. */
+    /** Starts a task as a user without superuser rights. */
     long start(long user, Task task) {
         return started(new AsUserCommand(user, false, new BeginTaskCommand(ticket(), task)));
     }

@@ -40,9 +40,9 @@ class TicketTest {
         assertThat(one(state, register(1))).isEqualTo(new Answer.Registered(Requests.CLIENT));
     }
 
-    /** Every version must give these, or replicas would differ. */
+    /** Every version must compute these numbers, or replicas would diverge. */
     @Test
-    void givesRegistrationsThatNobodyCanGuess() {
+    void derivesStableUnguessableSessionNumbers() {
         assertThat(one(state, new RegisterClientCommand(0, new UUID(1, 2))))
                 .isEqualTo(new Answer.Registered(6132169692583287286L));
         assertThat(one(state, new RegisterClientCommand(7, new UUID(1, 3))))
@@ -50,7 +50,7 @@ class TicketTest {
     }
 
     @Test
-    void givesAClientItsRegistrationAgainAndAnotherUserAnother() {
+    void givesTheSameClientIdADifferentSessionPerUser() {
         Command register = new RegisterClientCommand(7, new UUID(1, 2));
         long first = registered(state, register);
         assertThat(registered(state, register)).isEqualTo(first);
@@ -159,7 +159,7 @@ class TicketTest {
     }
 
     @Test
-    void refusesATicketThatWasSettled() {
+    void refusesAnAcknowledgedRequestId() {
         one(state, createSequence(call(1), "orders", plain()));
         one(state, next(call(2), "orders", 1));
         one(state, next(new Ticket(Requests.CLIENT, 3, 3), "orders", 1));
@@ -171,7 +171,7 @@ class TicketTest {
     }
 
     @Test
-    void neverMovesTheSettledCallsBack() {
+    void neverRevertsAnAcknowledgement() {
         one(state, createSequence(call(1), "orders", plain()));
         one(state, next(new Ticket(Requests.CLIENT, 5, 5), "orders", 1));
         one(state, next(new Ticket(Requests.CLIENT, 6, 2), "orders", 1));

@@ -80,7 +80,7 @@ class UsersTest {
     }
 
     @Test
-    void letsSuperusersOnlyCreateAndDropUsers() {
+    void letsOnlySuperusersCreateAndDropUsers() {
         Command create = new CreateUserCommand(call(++calls), "bert", false, null);
         assertRefused(one(state, as(ANNA, create)), "42501", "permission denied to create role");
         assertRefused(
@@ -92,9 +92,9 @@ class UsersTest {
         assertThat(one(state, as(ROOT, drop(false, "bert", "anna")))).isEqualTo(Answers.DONE);
     }
 
-    /** The node that passed the command on may have believed something older. */
+    /** The proposing node's copy of the catalog may be stale. */
     @Test
-    void believesItselfAndNotTheNodeThatAsks() {
+    void checksTheCallerInsteadOfTrustingTheProposingNode() {
         CreateUserCommand create = new CreateUserCommand(call(++calls), "bert", false, null);
         assertRefused(
                 one(state, new AsUserCommand(ANNA, true, create)),
@@ -178,7 +178,7 @@ class UsersTest {
     }
 
     @Test
-    void grantsOnSchemasByTheirOwnersOnly() {
+    void letsOnlyOwnersGrantOnSchemas() {
         one(state, as(ROOT, new CreateSchemaCommand(call(++calls), "app", false)));
         create("bert", false);
         assertRefused(

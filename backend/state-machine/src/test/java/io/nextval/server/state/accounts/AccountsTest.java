@@ -25,16 +25,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Accounts beside a plain list of the same. */
+/** Compares {@link Accounts} with a plain list. */
 @Timeout(60)
 class AccountsTest {
     private static final long USER = 7;
 
-    /** What somebody saw once, and still has to see. */
+    /** Accounts that were copied, and the content that they must still have. */
     private record Taken(Accounts accounts, List<Account> expected) {}
 
     @Property(tries = 200)
-    void keepWhatAListKeepsAndCopiesStayAsTheyWere(@ForAll long seed) {
+    void matchesAListAndKeepsEarlierCopiesUnchanged(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         boolean downwards = random.nextBoolean();
         AccountBook book = new AccountBook(1 + random.nextInt(4));
@@ -237,7 +237,7 @@ class AccountsTest {
     }
 
     @Test
-    void aNumberOfAYearTakesFewBytes() {
+    void aTypicalAccountPacksIntoElevenBytes() {
         AccountBook book = new AccountBook();
         book.askedBy(USER);
         Accounts accounts = new Accounts(false);

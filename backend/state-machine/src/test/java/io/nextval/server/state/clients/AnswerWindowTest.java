@@ -18,7 +18,7 @@ import java.util.TreeMap;
 class AnswerWindowTest {
 
     @Property(tries = 2_000)
-    void remembersWhatASortedMapRemembers(@ForAll long seed) {
+    void matchesASortedMap(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         AnswerWindow window = new AnswerWindow();
         TreeMap<Long, Answer> model = new TreeMap<>();
@@ -47,7 +47,7 @@ class AnswerWindowTest {
     }
 
     @Example
-    void holdsTheHighestCallThereIs() {
+    void storesTheLargestCallNumber() {
         AnswerWindow window = new AnswerWindow();
         window.put(Long.MAX_VALUE, Answers.DONE);
         window.put(1, Answers.MOVED);

@@ -14,7 +14,7 @@ class PagedTableTest {
     private record Taken(PagedTable.View<Long> view, List<Long> expected) {}
 
     @Property(tries = 300)
-    void holdsWhatATreeHoldsAndViewsStayAsTheyWere(@ForAll long seed) {
+    void matchesATreeMapAndKeepsViewsUnchanged(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         PagedTable<Long> table = new PagedTable<>();
         TreeMap<Long, Long> tree = new TreeMap<>();
@@ -22,7 +22,7 @@ class PagedTableTest {
         long keys = 1L + random.nextInt(5_000);
         int removing = 1 + random.nextInt(9);
         for (long i = 0; i < 6_000; i++) {
-            // Now and then it empties, so that pages are joined and the last one goes.
+            // Some phases remove many keys, so that pages merge and the last page is removed.
             boolean removes = random.nextInt(10) < (i / 1_500 % 2 == 0 ? 2 : removing);
             long key = random.nextInt(3) == 0 ? i : random.nextLong(keys);
             if (removes) {

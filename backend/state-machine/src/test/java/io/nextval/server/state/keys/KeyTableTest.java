@@ -24,7 +24,7 @@ class KeyTableTest {
 
     private record Taken(KeyTable.View view, List<Entry> expected) {}
 
-    /** Ids of few segments, so that those are long, and some that differ in the last bits only. */
+    /** Ids in few segments, which makes those long. Some differ only in the last bits. */
     private static KeyId id(SplittableRandom random, int spread) {
         KeyId id = KeyId.hash("key " + random.nextInt(spread));
         return new KeyId(
@@ -32,7 +32,7 @@ class KeyTableTest {
     }
 
     @Property(tries = 300)
-    void holdsWhatATreeHoldsAndViewsStayAsTheyWere(@ForAll long seed) {
+    void matchesATreeMapAndKeepsViewsUnchanged(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         KeyTable table = new KeyTable();
         TreeMap<KeyId, Entry> tree = new TreeMap<>(ORDER);
@@ -78,7 +78,7 @@ class KeyTableTest {
     }
 
     @Property(tries = 50)
-    void aHashIsFoundAgainInAnIdAndDiffersInEachHistory(@ForAll String key, @ForAll int history) {
+    void anIdConvertsBackToItsHashAndDiffersPerHistory(@ForAll String key, @ForAll int history) {
         KeyId hash = KeyId.hash(key);
 
         assertThat(hash.in(history).in(history)).isEqualTo(hash);

@@ -48,7 +48,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 
-/** What the state counts is at least what it takes of this JVM's heap, and not far above. */
+/** The counted size of the state is at least its real heap use, and not far above it. */
 @Timeout(300)
 @Tag("thorough")
 @Isolated

@@ -139,7 +139,7 @@ class MemoryBudgetTest {
     }
 
     @Test
-    void expiredKeysMakeRoomWithTheNextBudget() {
+    void settingABudgetSweepsExpiredKeys() {
         one(state, 100_000, new SetBudgetCommand(1, state.memory().dataBytes(), SIDE_BYTES, 0));
 
         assertThat(state.keyCount()).isZero();

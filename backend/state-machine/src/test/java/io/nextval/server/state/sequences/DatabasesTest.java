@@ -8,7 +8,7 @@ import io.nextval.server.state.StateLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** For which databases sequences are drawn from, how long that counts, and what it keeps off. */
+/** Which databases count as users of a sequence, for how long, and which are evicted. */
 @Timeout(60)
 class DatabasesTest {
     private static final long DAY = 24 * 60 * 60 * 1000;
@@ -29,7 +29,7 @@ class DatabasesTest {
     }
 
     @Test
-    void whoDrewBeforeTheFirstNameWasToldCountsAsOneWhoIsNotKnown() {
+    void drawsBeforeTheFirstReportCountAsAnUnknownDatabase() {
         assertThat(databases.others(S, "a", true, 0)).isEqualTo(UNKNOWN);
         assertThat(databases.others(S, "a", false, 0)).isNull();
         databases.add(S, "a", true, 0, Long.MAX_VALUE);
@@ -38,7 +38,7 @@ class DatabasesTest {
     }
 
     @Test
-    void theLongestUnseenOfManyDatabasesGivesWay() {
+    void evictsTheLeastRecentlySeenDatabase() {
         for (int i = 0; i < 17; i++) {
             databases.add(S, "db" + i, false, i, Long.MAX_VALUE);
         }
@@ -49,7 +49,7 @@ class DatabasesTest {
     }
 
     @Test
-    void whenNamesAreForgottenNobodyIsTakenToBeAlone() {
+    void assumesUnknownDatabasesAfterANameIsEvicted() {
         databases.add(S, "a", false, 0, Long.MAX_VALUE);
         for (int i = 0; i < StateLimits.DATABASES_PER_GROUP_MAX; i++) {
             databases.add(new SequenceName("public", "s" + i), "a", false, DAY, Long.MAX_VALUE);

@@ -4,7 +4,7 @@ import io.nextval.sql.SequenceDefinition;
 
 import java.math.BigInteger;
 
-/** What a sequence should do, in integers without bounds. */
+/** A model of a sequence in arbitrary-precision integers. */
 final class ExactSequence {
     private final BigInteger increment;
     private final BigInteger min;

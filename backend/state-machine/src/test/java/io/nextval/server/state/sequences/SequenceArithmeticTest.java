@@ -25,7 +25,7 @@ import java.util.SplittableRandom;
 class SequenceArithmeticTest {
 
     @Property(tries = 100_000)
-    void anyGrantIsWhatExactIntegersSay(@ForAll long seed) {
+    void everyDrawMatchesArbitraryPrecisionArithmetic(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SequenceDefinition d = definition(random);
         boolean called = random.nextBoolean();
@@ -54,7 +54,7 @@ class SequenceArithmeticTest {
     }
 
     @Property(tries = 30_000)
-    void aGrantOfManyIsAsManyGrantsOfOne(@ForAll long seed) {
+    void oneDrawOfManyValuesEqualsManySingleDraws(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SequenceDefinition d = fewSteps(random);
         Sequence together = sequence(d, d.start(), false);
@@ -156,7 +156,7 @@ class SequenceArithmeticTest {
         };
     }
 
-    /** One that stands alone. */
+    /** A sequence that belongs to no table. */
     static Sequence sequence(SequenceDefinition definition, long lastValue, boolean isCalled) {
         SequenceName name = new SequenceName("public", "s");
         return new Sequence(1, name, definition, lastValue, isCalled, 0, null, Access.NOBODYS);

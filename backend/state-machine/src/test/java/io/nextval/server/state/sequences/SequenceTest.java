@@ -17,7 +17,7 @@ import io.nextval.wire.Wrap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The cases that a reader wants to see; {@link SequenceArithmeticTest} tries all others. */
+/** Readable examples; {@link SequenceArithmeticTest} covers the rest with random cases. */
 @Timeout(60)
 class SequenceTest {
 

@@ -25,12 +25,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Whatever a snapshot with a right checksum holds, it is read, and then written as it was, or it is
- * refused. Inputs are snapshots without their checksums.
+ * A snapshot with a correct checksum either round-trips exactly or is refused. Inputs are snapshots
+ * without their checksums.
  */
 @Timeout(30)
 class SnapshotReaderFuzzTest {
-    /** Windows of answers and the like are set up in full for each client. */
+    /** Allowance per input byte, because each client's answer window is allocated in full. */
     private static final int BYTES_EACH = 2_000;
 
     static List<byte[]> snapshots() throws IOException {
