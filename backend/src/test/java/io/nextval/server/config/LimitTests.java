@@ -82,17 +82,16 @@ final class LimitTests {
             case NAME_BYTES -> "CommandTest.takesNamesUpToTheLimitInBytes";
             case COMMENT_BYTES -> "CommandTest.takesCommentsUpToTheLimitInBytes";
             case KEY_BYTES -> "CommandTest.takesKeysUpToTheLimitInBytes";
-            case KEYS -> "LimitsTest.refusesNewKeysWhereThereIsNoRoomAndKnowsTheOthers";
+            case KEYS -> "LimitsTest.refusesNewKeysAtCapacityButAnswersKnownOnes";
             case ACCOUNT_BYTES_PER_GROUP ->
-                    "EndedNumbersTest.numbersWithoutRoomForTheirAccountsAreRefused";
+                    "EndedNumbersTest.drawsAreRefusedWhenAccountsReachTheGroupLimit";
             case SEQUENCES_PER_GROUP ->
                     "LimitsTest.refusesASequenceBeyondTheLimitAndRestoresAsManyAsTheLimit";
             case SCHEMAS -> "LimitsTest.refusesASchemaBeyondTheLimitAndRestoresAsManyAsTheLimit";
             case USERS -> "LimitsTest.refusesAUserBeyondTheLimitAndRestoresAsManyAsTheLimit";
-            case CLIENTS_PER_GROUP -> "LimitsTest.leavesRoomForTheClientsOfOtherUsers";
+            case CLIENTS_PER_GROUP -> "LimitsTest.leavesCapacityForTheClientsOfOtherUsers";
             case ANSWER_BYTES_PER_CLIENT -> "LimitsTest.keepsNoMoreAnswersOfAClientThanFit";
-            case ANSWER_BYTES_PER_GROUP ->
-                    "LimitsTest.keepsNoMoreAnswersOfAUserThanThereIsRoomForAndServesTheOthers";
+            case ANSWER_BYTES_PER_GROUP -> "LimitsTest.limitsTheAnswersOfOneUserAndServesTheOthers";
         };
     }
 
