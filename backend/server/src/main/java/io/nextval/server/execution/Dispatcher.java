@@ -39,6 +39,8 @@ import io.nextval.wire.Next;
 import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
+import io.nextval.wire.Program;
+import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Register;
@@ -258,7 +260,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
 
     private void settle(StatementRouter.Outcome outcome, int requestId, Replies replies) {
         if (outcome instanceof StatementRouter.Answered answered) {
-            replies.reply(requestId, answered.frame());
+            replies.reply(requestId, unlessBootstrapping(answered.frame()));
         } else if (outcome instanceof StatementRouter.Proposed proposed) {
             propose(proposed.group(), proposed.command(), proposed.messages(), requestId, replies);
         } else if (outcome instanceof StatementRouter.Noted noted) {
@@ -280,6 +282,18 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
                                         }
                                     });
         }
+    }
+
+    /** A driver would wait for the slot map in silence, so this tells it what the cluster lacks. */
+    private Frame unlessBootstrapping(Frame answer) {
+        if (view.slots().isEmpty()
+                && answer instanceof Program program
+                && (!program.sequences().isEmpty()
+                        || (program.kind() == ProgramKind.COMMAND
+                                && program.slot() != Program.CATALOG_SLOT))) {
+            return FailureFrames.bootstrapping(view.bootstrapStatus());
+        }
+        return answer;
     }
 
     private void propose(

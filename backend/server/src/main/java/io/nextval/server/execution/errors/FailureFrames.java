@@ -74,7 +74,9 @@ public final class FailureFrames {
         return new Failure(
                 SqlState.UPGRADE_INCOMPLETE,
                 Retry.NEVER,
-                what + " until all nodes are upgraded: " + ClusterVersion.describe(older),
+                what
+                        + " until all nodes have confirmed that they support it: "
+                        + ClusterVersion.describe(older),
                 "",
                 "Upgrade and start every node, then retry.",
                 0);
