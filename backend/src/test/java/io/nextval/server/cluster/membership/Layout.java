@@ -22,7 +22,7 @@ public record Layout(List<String> nodes, int replicas, Set<String> dead) {
 
     /** The nodes that should vote. */
     public List<String> wanted() {
-        return GroupLayout.members(1, 1, known(), replicas);
+        return GroupLayout.voters(1, 1, known(), replicas);
     }
 
     /** The leader's next change; null if there is none. */

@@ -42,7 +42,7 @@ public final class GroupLayout {
      * @param groups how many sequencer groups there are
      * @param replicas how many members a sequencer group is to have
      */
-    public static List<String> members(int group, int groups, List<KnownNode> nodes, int replicas) {
+    public static List<String> voters(int group, int groups, List<KnownNode> nodes, int replicas) {
         List<String> ring = ring(nodes);
         int size = ring.size();
         int most = group == 0 ? Math.max(CATALOG_MEMBERS_MAX, replicas) : replicas;
@@ -83,7 +83,7 @@ public final class GroupLayout {
      *
      * @param now who is in it; settled
      * @param self the leader, who cannot take its own vote away: it has to give up the lead first
-     * @param wanted what {@link #members} says
+     * @param wanted what {@link #voters} says
      * @param staying all nodes of the cluster but those that leave
      * @param ready whether a node was heard of lately and has nearly all of the log
      */

@@ -37,7 +37,7 @@ final class GroupRemovalPlan {
         this.cluster = cluster;
         this.staying = cluster.nodes().stream().filter(n -> !n.leaving()).map(PeerIds::of).toList();
         this.wanted =
-                GroupLayout.members(
+                GroupLayout.voters(
                         group.number(),
                         cluster.wantedGroups(),
                         cluster.nodes(),

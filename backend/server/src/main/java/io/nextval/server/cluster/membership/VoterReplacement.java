@@ -31,7 +31,7 @@ public final class VoterReplacement {
     private final Predicate<String> ready;
 
     /**
-     * @param wanted the group's voters according to {@link GroupLayout#members}
+     * @param wanted the group's voters according to {@link GroupLayout#voters}
      * @param dead whether a peer has been away for longer than a restart takes
      * @param ready whether a peer answers and has nearly all of the log
      */

@@ -72,7 +72,7 @@ public record CatalogSummary(
                 IntStream.range(0, localGroups)
                         .mapToObj(
                                 group ->
-                                        GroupLayout.members(
+                                        GroupLayout.voters(
                                                 group, wanted, nodes, Replicas.voters(replicas)))
                         .toList(),
                 catalog.knows(Feature.MEMBERS),

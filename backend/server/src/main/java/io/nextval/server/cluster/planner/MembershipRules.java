@@ -187,7 +187,7 @@ final class MembershipRules {
                                         id ->
                                                 health.node(id).contact()
                                                         != NodeHealth.Contact.SILENT)
-                ? GroupLayout.members(
+                ? GroupLayout.voters(
                         group.number(), catalog.wantedGroups(), catalog.nodes(), LEGACY_VOTERS)
                 : catalog.layout().get(group.number());
     }

@@ -112,7 +112,7 @@ final class SlotRules {
 
     private Action addGroup(int group) {
         List<String> voters =
-                GroupLayout.members(
+                GroupLayout.voters(
                         group,
                         catalog.wantedGroups(),
                         catalog.nodes(),

@@ -36,7 +36,7 @@ class GroupLayoutTest {
         List<KnownNode> nodes = nodes(size);
         nodes.forEach(node -> seats.put(node.record().id(), 0));
         for (int group = 1; group <= GROUPS; group++) {
-            List<String> members = GroupLayout.members(group, GROUPS, nodes, REPLICAS);
+            List<String> members = GroupLayout.voters(group, GROUPS, nodes, REPLICAS);
             assertThat(members).hasSize(REPLICAS).doesNotHaveDuplicates();
             members.forEach(member -> seats.merge(member, 1, Integer::sum));
             leaders.add(members.get(0));
@@ -51,7 +51,7 @@ class GroupLayoutTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 3", "4, 3", "5, 5", "9, 5"})
     void theCatalogHasAnOddNumberOfMembersAndAtMostFive(int size, int members) {
-        assertThat(GroupLayout.members(0, GROUPS, nodes(size), REPLICAS)).hasSize(members);
+        assertThat(GroupLayout.voters(0, GROUPS, nodes(size), REPLICAS)).hasSize(members);
     }
 
     @Test
@@ -61,7 +61,7 @@ class GroupLayoutTest {
             nodes.add(node("n" + i, "zone" + i / 2));
         }
         for (int group = 1; group <= GROUPS; group++) {
-            assertThat(GroupLayout.members(group, GROUPS, nodes, REPLICAS))
+            assertThat(GroupLayout.voters(group, GROUPS, nodes, REPLICAS))
                     .extracting(id -> (id.charAt(1) - '0') / 2)
                     .doesNotHaveDuplicates();
         }
@@ -145,7 +145,7 @@ class GroupLayoutTest {
                 now = step(group, now, nodes, leader, Set.of());
             }
 
-            List<String> wanted = GroupLayout.members(group, GROUPS, nodes, REPLICAS);
+            List<String> wanted = GroupLayout.voters(group, GROUPS, nodes, REPLICAS);
             List<String> all = nodes.stream().map(node -> node.record().id()).toList();
             if (wanted.size() == 1) { // it does not matter which, and two of three may remain
                 assertThat(now.voters()).as("seed %s", seed).hasSizeBetween(1, nodes.size());
@@ -173,7 +173,7 @@ class GroupLayoutTest {
         return GroupLayout.leader(
                 now,
                 now.voters().contains(leader) ? leader : now.voters().get(0),
-                GroupLayout.members(group, GROUPS, nodes, REPLICAS),
+                GroupLayout.voters(group, GROUPS, nodes, REPLICAS),
                 nodes.stream().map(node -> node.record().id()).toList());
     }
 
@@ -183,7 +183,7 @@ class GroupLayoutTest {
                 GroupLayout.next(
                         now,
                         leader,
-                        GroupLayout.members(group, GROUPS, nodes, REPLICAS),
+                        GroupLayout.voters(group, GROUPS, nodes, REPLICAS),
                         nodes.stream().map(node -> node.record().id()).toList(),
                         peer -> !down.contains(peer));
         if (next == null) {

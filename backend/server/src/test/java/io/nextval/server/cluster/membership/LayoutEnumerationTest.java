@@ -139,7 +139,7 @@ class LayoutEnumerationTest {
                                                     false,
                                                     1))
                             .toList();
-            wanted = GroupLayout.members(1, 1, nodes, replicas);
+            wanted = GroupLayout.voters(1, 1, nodes, replicas);
             ready = id -> (bit(id) & live) != 0;
             replacement = new VoterReplacement(wanted, nodes, id -> (bit(id) & dead) != 0, ready);
         }

@@ -62,7 +62,7 @@ class VoterReplacementTest {
             List<String> ids = new ArrayList<>(ids(nodes));
             Collections.shuffle(ids, random);
             List<String> wanted =
-                    GroupLayout.members(
+                    GroupLayout.voters(
                             random.nextInt(GROUPS + 1), GROUPS, nodes, 3 + 2 * random.nextInt(3));
             GroupPeers start =
                     new GroupPeers(

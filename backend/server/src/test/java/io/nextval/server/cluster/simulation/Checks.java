@@ -189,7 +189,7 @@ final class Checks {
             SimulatedGroup group, List<SimulatedNode> members, int wantedGroups) {
         GroupState catalog = cluster.catalog();
         List<String> layout =
-                GroupLayout.members(
+                GroupLayout.voters(
                         group.number, wantedGroups, catalog.knownNodes(), catalog.replicas());
         List<String> inZone =
                 layout.stream()
