@@ -27,8 +27,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What this node believes of the cluster, for clients and for its own routing. All of it is a hint
- * that may be old: the groups themselves refuse what is not theirs. Any thread.
+ * This node's view of the cluster, for clients and for its own routing. All of it may be stale,
+ * which is safe because a group rejects requests for slots that it does not own. Thread-safe.
  */
 public final class ClusterView {
     private final RaftNode raft;
@@ -63,7 +63,7 @@ public final class ClusterView {
         this.readiness = new Readiness(raft.replicas(), raft::diskOverdue);
     }
 
-    /** Id of this node. */
+    /** This node's id. */
     public String nodeId() {
         return nodeId;
     }
@@ -73,12 +73,12 @@ public final class ClusterView {
         return config;
     }
 
-    /** The tasks that change several groups at once. */
+    /** The coordinator of cross-group transactions. */
     public TwoPhaseCommitCoordinator coordinator() {
         return coordinator;
     }
 
-    /** How the other nodes are. */
+    /** Sends status requests to the other nodes. */
     public PeerStatusExchange others() {
         return others;
     }
@@ -112,7 +112,7 @@ public final class ClusterView {
         memory = report;
     }
 
-    /** Whether the data fills this node's heap while older nodes keep a budget out of the log. */
+    /** Whether the data fills this node's heap while older nodes prevent a budget in the log. */
     public boolean fullWithoutBudget() {
         return fullWithoutBudget;
     }
@@ -121,7 +121,7 @@ public final class ClusterView {
         fullWithoutBudget = full;
     }
 
-    /** This node's member of each group, the catalog first. */
+    /** This node's replica of each group, the catalog first. */
     public List<GroupReplica> replicas() {
         return raft.replicas();
     }
@@ -136,7 +136,7 @@ public final class ClusterView {
         return catalog().state().schemas();
     }
 
-    /** The same with what the catalog knows of their place in the cluster. */
+    /** As {@link #nodes}, with the zone and the membership state of each node. */
     public List<KnownNode> knownNodes() {
         return catalog().state().knownNodes();
     }
@@ -146,35 +146,35 @@ public final class ClusterView {
         return catalog().state().users();
     }
 
-    /** The user with this id, null if this node knows of none. */
+    /** The user with this id; null if this node's catalog has none. */
     public @Nullable UserInfo user(long id) {
         return catalog().state().user(id);
     }
 
-    /** The user of this name, null if this node knows of none. */
+    /** The user with this name; null if this node's catalog has none. */
     public @Nullable UserInfo user(String name) {
         return catalog().state().user(name);
     }
 
-    /** The member of the group with this number on this node, null if there is none. */
+    /** This node's replica of the group with this number; null if there is none. */
     public @Nullable GroupReplica replica(int group) {
         return raft.replica(group);
     }
 
     /**
      * True if the schema exists as far as this node knows. A schema that was just created elsewhere
-     * may be missing: ask {@link #findSchema} before saying so.
+     * may be missing: call {@link #findSchema} before reporting that it does not exist.
      */
     public boolean hasSchema(String schema) {
         return schemaId(schema) >= 0;
     }
 
-    /** Id of the schema, -1 if this node knows none of that name; see {@link #hasSchema}. */
+    /** The schema's id, or -1 if this node's catalog does not have it; see {@link #hasSchema}. */
     public long schemaId(String schema) {
         return idOf(schema, schemas());
     }
 
-    /** Id of the schema, -1 if there is none: asks the catalog group, see {@code read}. */
+    /** The schema's id, by a linearizable read of the catalog; -1 if it does not exist. */
     public CompletableFuture<Long> findSchema(String schema) {
         return catalog().read(state -> idOf(schema, state.schemas()));
     }
@@ -189,8 +189,8 @@ public final class ClusterView {
     }
 
     /**
-     * What clients of this node lack to draw numbers from every group, empty if nothing: each group
-     * answers through its log. Known within a second, and never a failure.
+     * Why clients of this node cannot draw numbers from every group; empty if each group answers a
+     * linearizable read. The future completes within a second, and never fails.
      */
     public CompletableFuture<String> missing() {
         return readiness.missing();
@@ -198,8 +198,8 @@ public final class ClusterView {
 
     /**
      * Why a load balancer should not send clients here, empty if it should: this node has not
-     * caught up since it started, or no group answers it. Known within a second, and never a
-     * failure.
+     * caught up since it started, or no group answers it. The future completes within a second, and
+     * never fails.
      */
     public CompletableFuture<String> notReady() {
         return readiness.notReady();
@@ -210,7 +210,7 @@ public final class ClusterView {
         return readiness.notStarted();
     }
 
-    /** Whether this node's disk has left an fsync unanswered for too long. */
+    /** Whether an fsync on this node's disk is overdue. */
     public boolean diskOverdue() {
         return raft.diskOverdue();
     }
@@ -220,7 +220,7 @@ public final class ClusterView {
         return catalog().state().slots();
     }
 
-    /** The topology as clients are told it. */
+    /** The topology that this node sends to clients. */
     public Topology topology() {
         List<NodeInfo> nodes = new ArrayList<>();
         for (NodeRecord node : catalog().state().nodes()) {

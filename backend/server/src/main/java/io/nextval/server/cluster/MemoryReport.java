@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * @param heapBytes the heap from which the budget is derived
  * @param budgetBytes the limit on the data of all groups
  * @param usage of all groups together
- * @param ratios the used part of each limit; for a limit per group, in the fullest group
+ * @param ratios the used fraction of each limit; for a limit per group, in the fullest group
  * @param largest the sequences that use most, largest first; empty while no limit is near
  */
 public record MemoryReport(
@@ -34,13 +34,13 @@ public record MemoryReport(
         MemoryUsage usage,
         Map<Limit, Double> ratios,
         List<SequenceMemory> largest) {
-    /** From this part of a limit on, the nodes warn. */
+    /** The nodes warn when this fraction of a limit is used. */
     public static final double WARNING_RATIO = 0.8;
 
     private static final int KINDS_NAMED = 3;
     private static final double MIB = 1 << 20;
 
-    /** What can be used up; the labels appear in metrics and do not change. */
+    /** The limits that a report covers. Their labels appear in metrics and do not change. */
     public enum Limit {
         DATA(
                 "the memory budget",
@@ -70,7 +70,7 @@ public record MemoryReport(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** What an operator can do when it is near. */
+        /** What an operator can do when the limit is nearly reached. */
         public String advice() {
             return advice;
         }
@@ -146,7 +146,7 @@ public record MemoryReport(
         return limit == Limit.CLIENTS || limit == Limit.ANSWERS ? List.of() : largest;
     }
 
-    /** A warning with the names of those largest sequences that its reader may know of. */
+    /** Appends to a warning the names of those largest sequences that the user may see. */
     public static String naming(
             String text, List<SequenceMemory> largest, Predicate<SequenceInfo> visible) {
         List<String> named = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How far the slots are from where they should be, as the catalog knows it. Immutable.
+ * The progress of the slot moves, as the catalog knows it. Immutable.
  *
  * @param slots the slot map
  * @param wantedGroups groups 1 to this number should share the slots; 0 if nothing is planned
@@ -34,15 +34,15 @@ public record MoveProgress(
         boolean fixed,
         String leaderZone) {
 
-    /** Before the cluster has a slot map. */
+    /** The progress of a cluster that has no slot map yet. */
     public static final MoveProgress NONE = settled(List.of());
 
-    /** Of a slot map that does not change. */
+    /** The progress of a slot map for which no move is planned. */
     public static MoveProgress settled(List<SlotRun> slots) {
         return new MoveProgress(slots, 0, null, List.of(), 0, false, "");
     }
 
-    /** Any thread; only the applying thread gets all parts as of one log entry. */
+    /** Thread-safe, but only the applying thread gets all parts as of one log entry. */
     public static MoveProgress of(GroupState catalog) {
         PlacementInfo placement = catalog.placement();
         return new MoveProgress(

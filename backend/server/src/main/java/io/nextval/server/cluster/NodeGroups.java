@@ -44,9 +44,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The groups of this node, from the locked data directory to their running members. Opened in two
- * steps, since the client port is bound between them: {@link #NodeGroups} checks who this node is,
- * {@link #join} starts its groups.
+ * Opens and closes this node's groups and their background work. The start has two steps, because
+ * the client port is bound between them: the constructor locks the data directory and checks the
+ * node's identity, and {@link #join} starts the groups.
  */
 public final class NodeGroups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeGroups.class);
@@ -66,7 +66,7 @@ public final class NodeGroups implements AutoCloseable {
     private volatile @Nullable ControlPlane control;
     private @Nullable ConsistencyCheck consistency;
 
-    /** Locks the data directory; TLS between the nodes is as the configuration says. */
+    /** Locks the data directory, and takes the TLS settings from the configuration. */
     public NodeGroups(NodeConfig config, Consumer<StartupException> fatal) {
         this(config, ServerTls.of(config), fatal);
     }
@@ -74,9 +74,9 @@ public final class NodeGroups implements AutoCloseable {
     /**
      * Locks the data directory and checks that it belongs to this node and cluster.
      *
-     * @param tls between the nodes
-     * @param fatal told once, from any thread, why the running node must stop
-     * @throws StartupException in the operator's words
+     * @param tls the TLS settings for connections between nodes
+     * @param fatal receives the reason why the running node must stop; may be called on any thread
+     * @throws StartupException with a message for the operator
      */
     public NodeGroups(NodeConfig config, ServerTls tls, Consumer<StartupException> fatal) {
         RatisCheck.verify();
@@ -140,13 +140,13 @@ public final class NodeGroups implements AutoCloseable {
     }
 
     /**
-     * Opens the log and joins the groups; at the first start of a cluster this waits until all its
-     * nodes were there once.
+     * Opens the log and joins the groups; at the bootstrap of a cluster, this waits until all its
+     * initial nodes have answered.
      *
      * @param client where this node's clients connect
-     * @param http where its health is asked
-     * @param stopped tells a waiting start to give up
-     * @throws StartupException in the operator's words
+     * @param http the address of its HTTP port
+     * @param stopped cancels a wait
+     * @throws StartupException with a message for the operator
      */
     public ClusterView join(HostPort client, HostPort http, BooleanSupplier stopped) {
         NodeIdentity known = identity;
@@ -243,7 +243,7 @@ public final class NodeGroups implements AutoCloseable {
         return running == null ? starting : running.controller().heartbeat();
     }
 
-    /** Has the cluster let this node in; a node that it refuses leaves nothing behind. */
+    /** Requests admission. If the cluster refuses, this deletes the groups and the identity. */
     private void admit(NodeIdentity known, NodeRecord record, BooleanSupplier stopped) {
         Set<HostPort> others = new LinkedHashSet<>(config.join());
         others.addAll(known.peers().values());
@@ -293,7 +293,7 @@ public final class NodeGroups implements AutoCloseable {
                 fatal);
     }
 
-    /** What a peer is told that forms a new cluster. */
+    /** The peer list that this node announces to peers that bootstrap a cluster. */
     private PeerList peerList(@Nullable NodeIdentity known) {
         Map<String, HostPort> peers =
                 config.single() ? Map.of(config.id(), port.address()) : config.peers();
@@ -315,7 +315,7 @@ public final class NodeGroups implements AutoCloseable {
                 known.id(), incarnation, known.clusterId(), known.groups(), nodes);
     }
 
-    /** Where the others are found, by the names of their peers. */
+    /** The Raft addresses of the other nodes, by peer id. */
     private Map<String, HostPort> otherNodes() {
         NodeIdentity known = identity;
         NodeTracker running = tracker;

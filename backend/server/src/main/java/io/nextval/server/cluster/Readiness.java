@@ -11,14 +11,14 @@ import java.util.stream.Collectors;
 
 /**
  * The health checks that depend on this node's groups. Each returns the problem, or an empty string
- * if there is none, within a second and never as a failure. Any thread.
+ * if there is none. Its future completes within a second, and never fails. Thread-safe.
  *
  * <p>Readiness has two users with different needs. A load balancer must keep a node while one group
  * is unavailable: that group is unavailable through every node, and removing them all would stop
  * the other groups too. A rolling update must not stop the next node before the restarted one has
  * caught up. So a node first becomes ready when it has caught up in every group, and stays ready
- * while any group answers it. A group that has no leader cannot be caught up with; the node waits
- * for it only as long as an election can take.
+ * while any group answers it. A node cannot catch up in a group that has no leader, so it waits for
+ * that group only as long as an election can take.
  */
 final class Readiness {
     /** Several election timeouts, and time for a leader to reconnect to a restarted node. */
@@ -88,7 +88,7 @@ final class Readiness {
         return quorum && wasReady;
     }
 
-    /** Every probe also advances the first wait, which must not depend on how often it is asked. */
+    /** Every probe also advances the first wait, which must not depend on the probe rate. */
     private List<CompletableFuture<String>> probe() {
         List<CompletableFuture<String>> probes =
                 groups().stream().map(GroupHealthProbe::missing).toList();

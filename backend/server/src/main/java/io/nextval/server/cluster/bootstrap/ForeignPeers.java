@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Notices that nodes of another cluster answer at the addresses of this node's peers, as they do
- * when a data directory of an earlier cluster is started beside a later one. Any thread.
+ * when a data directory of an earlier cluster is started beside a later one. Thread-safe.
  *
  * <p>If that holds for a majority, this node cannot get a quorum and stops. A minority only causes
  * a warning: the wrong directory is then more likely theirs. Nothing is written to the directory,
@@ -41,7 +41,7 @@ final class ForeignPeers {
     }
 
     /**
-     * Takes the result of one search for a peer.
+     * Records the result of one search for a peer.
      *
      * @param clusters the cluster that answers at each of the peer's addresses; empty if the peer
      *     was found, or may still start at one of them

@@ -89,7 +89,7 @@ public final class NodeRegistration {
         }
     }
 
-    /** The initial nodes of a cluster register their zones once all voters support the command. */
+    /** The initial nodes of a cluster register their zones once all nodes support the command. */
     private void registerZone(GroupReplica catalog) {
         AdmitNodeCommand command = new AdmitNodeCommand(record, zone);
         boolean changed =

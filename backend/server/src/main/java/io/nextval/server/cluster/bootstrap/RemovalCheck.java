@@ -16,7 +16,7 @@ public final class RemovalCheck {
 
     private RemovalCheck() {}
 
-    /** Why a node that was removed ends. */
+    /** The reason with which a removed node stops. */
     public static StartupException removal(String id) {
         return new StartupException(
                 StartupException.EXIT_OK, "node " + id + " was removed from the cluster");

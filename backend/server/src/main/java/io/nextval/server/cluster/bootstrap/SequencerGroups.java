@@ -3,16 +3,16 @@ package io.nextval.server.cluster.bootstrap;
 import java.util.List;
 
 /**
- * How many groups a new cluster spreads its sequences over. Any thread.
+ * How many groups a new cluster spreads its sequences over. Thread-safe.
  *
- * <p>Each group has a log of its own, and each entry of one costs processor time on all nodes,
- * however few requests are in it. Groups are worth that where their leaders have processors of
- * their own. Where all nodes share few, as those of {@code demo} may, there is nothing to spread
- * the load over, and callers of many sequences get twice as many numbers from one.
+ * <p>Each group has its own log, and each entry costs processor time on all nodes, however few
+ * requests it holds. More groups pay off only if their leaders have processors of their own. If all
+ * nodes share a few processors, as those of {@code demo} may, there is nothing to spread the load
+ * over, and a single group gives callers of many sequences twice the throughput.
  */
 public final class SequencerGroups {
     private static final int GROUPS_MIN = 3;
-    private static final int PROCESSORS_OF_A_LEADER = 2;
+    private static final int PROCESSORS_PER_LEADER = 2;
 
     /** Sets the number at the first start of a cluster; must be the same on all its nodes. */
     private static final String PROPERTY = "nextval.raft.groups";
@@ -34,7 +34,7 @@ public final class SequencerGroups {
 
     /** Options for the JVMs of a cluster whose nodes all share so many processors. */
     public static List<String> optionsOnOneMachine(int nodes, int processors) {
-        int groups = Math.max(1, processors / PROCESSORS_OF_A_LEADER);
+        int groups = Math.max(1, processors / PROCESSORS_PER_LEADER);
         return nodes == 1 || groups >= usual(nodes)
                 ? List.of()
                 : List.of("-D" + PROPERTY + "=" + groups);

@@ -150,7 +150,7 @@ public final class StaleDataDirectoryGuard implements PeerInquiry.Peers, AutoClo
             // Not open yet, or the request is for a node that had this address before.
             return ControlRequestHandler.LATER;
         } else if (opened.replicas().get(0).state().removed(UUID.fromString(words[1]))) {
-            return REMOVED; // a recovered cluster also says this to members of the lost one
+            return REMOVED; // a recovered cluster also says this to nodes of the lost one
         } else if (!words[3].equals(identity.clusterId().toString())) {
             return ControlRequestHandler.LATER; // the sender belongs to another cluster
         }

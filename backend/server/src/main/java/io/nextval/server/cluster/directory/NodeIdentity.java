@@ -15,20 +15,22 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The node that owns a data directory; kept in its {@code node.properties} as long as it lives.
+ * The identity of the node that owns a data directory, stored in the directory's {@code
+ * node.properties}.
  *
  * @param id the node's name
- * @param incarnation random identity of this directory: a node that comes with another one has lost
- *     its log
- * @param clusterId identity of the cluster, part of each group's identity
+ * @param incarnation the random id of this directory. A node that returns with another incarnation
+ *     has lost its log
+ * @param clusterId the cluster's id, from which the ids of its Raft groups are derived
  * @param groups how many groups this directory has, the catalog included
- * @param peers where the nodes were found last, this one included, by the names of {@link PeerIds}
+ * @param peers the last known Raft addresses of all nodes, this one included, by {@linkplain
+ *     PeerIds peer id}
  * @param formed false while the groups are being created for the first time
- * @param joined whether the node came to a cluster that was there
- * @param met ids of all nodes that were ever in the cluster, as far as this one knows
- * @param starts how many starts with this directory the catalog was told of, see {@link StartCount}
- * @param firstVoters by number, the voters with which this node has created an added group; the
- *     group behind {@code groups} is listed while it is being created
+ * @param joined whether the node joined an existing cluster
+ * @param met the ids of all nodes that were ever in the cluster, as far as this one knows
+ * @param starts how many starts this directory has counted, see {@link StartCount}
+ * @param firstVoters the voters with which this node has created each added group, by group number.
+ *     It already lists group number {@code groups} while that is being created
  */
 public record NodeIdentity(
         String id,
@@ -51,7 +53,7 @@ public record NodeIdentity(
         firstVoters = Map.copyOf(firstVoters);
     }
 
-    /** One without added groups. */
+    /** An identity without added groups. */
     public NodeIdentity(
             String id,
             UUID incarnation,
@@ -65,7 +67,7 @@ public record NodeIdentity(
         this(id, incarnation, clusterId, groups, peers, formed, joined, met, starts, Map.of());
     }
 
-    /** One of a new node, which has formed nothing yet. */
+    /** The identity of a new node, which has not created its groups yet. */
     public static NodeIdentity create(
             String id,
             UUID incarnation,
@@ -137,7 +139,7 @@ public record NodeIdentity(
                 firstVoters);
     }
 
-    /** What Ratis calls this node. */
+    /** This node's {@linkplain PeerIds peer id}, by which Ratis knows it. */
     public String peerId() {
         return joined ? PeerIds.joined(id, incarnation) : id;
     }

@@ -17,16 +17,16 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * How far each peer's logs go at least, as this node knows it. Kept in a file, so that it is known
- * after all nodes were restarted at once:
+ * A lower bound on the end of each peer's logs, as this node knows it. Thread-safe. It is stored in
+ * a file, so that it survives a restart of all nodes at once:
  *
  * <pre>
  *   cluster UUID
  *   PEER GROUP TERM INDEX
  * </pre>
  *
- * <p>The file is written every few seconds and never synced. Whatever a loss of power leaves of it
- * is true, if perhaps old: of a line that was cut off, less is known.
+ * <p>The file is written every few seconds and never fsynced. Whatever survives a power loss is
+ * still a lower bound: a truncated line is ignored, or has a smaller index.
  */
 public final class PeerLogs {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLogs.class);
@@ -36,7 +36,7 @@ public final class PeerLogs {
     private final Map<String, Map<Integer, LogEnd>> ends = new TreeMap<>();
     private boolean changed;
 
-    /** Reads the file, if it is there and of this cluster. */
+    /** Reads the file, if it exists and belongs to this cluster. */
     public PeerLogs(Path file, UUID clusterId) {
         this.file = file;
         this.cluster = "cluster " + clusterId;
@@ -64,7 +64,7 @@ public final class PeerLogs {
         }
     }
 
-    /** Adds what this node's members of the groups know now. */
+    /** Adds what this node's replicas currently know about their peers' logs. */
     public synchronized void learn(List<GroupReplica> replicas) {
         for (GroupReplica replica : replicas) {
             LogEnd.others(replica).forEach((peer, end) -> learn(peer, replica.group(), end));
@@ -77,7 +77,7 @@ public final class PeerLogs {
         changed |= !all.equals(known.put(group, all));
     }
 
-    /** What is known of a peer: a line for each group. */
+    /** The known ends of a peer's logs, one line for each group. */
     public synchronized String textOf(String peer) {
         StringBuilder text = new StringBuilder();
         ends.getOrDefault(peer, Map.of())
@@ -92,7 +92,7 @@ public final class PeerLogs {
         return text.toString();
     }
 
-    /** Writes the file if there is news. */
+    /** Writes the file if anything has changed. */
     public synchronized void save() {
         if (!changed) {
             return;

@@ -14,17 +14,18 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The starts of a node, counted in its data directory and in the catalog. A copy of the directory
- * counts fewer than the catalog once the original was started again, and a copy that runs beside
- * the original makes the catalog count more than the original does.
+ * Counts the starts of a node, both in its data directory and in the catalog, to detect copies of
+ * the directory. Once the original has been restarted, a copy has a lower count than the catalog.
+ * If a copy runs beside the original, the catalog's count exceeds the original's.
  *
- * <p>The directory has each number before the catalog is told of it, so the catalog never counts
- * more than the directory of the node that was started last. The number of a start that nobody was
- * told of is used again; so an old directory does not catch up by being started often.
+ * <p>The directory stores each count before the node reports it, so the catalog's count never
+ * exceeds that of the directory that was started last. A start is counted only once the catalog has
+ * a leader to report it to, so a stale directory does not catch up through repeated starts in
+ * isolation.
  */
 public final class StartCount {
     private static final Logger LOG = LoggerFactory.getLogger(StartCount.class);
-    private static final long TELL_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final DataDirectory directory;
     private final String id;
@@ -32,8 +33,8 @@ public final class StartCount {
     private final UUID start = UUID.randomUUID();
     private volatile long starts;
     private boolean counted;
-    private boolean told;
-    private long tellNotBefore = System.nanoTime();
+    private boolean reported;
+    private long reportNotBefore = System.nanoTime();
 
     public StartCount(DataDirectory directory, NodeIdentity identity) {
         this.directory = directory;
@@ -42,7 +43,9 @@ public final class StartCount {
         this.starts = identity.starts();
     }
 
-    /** How many starts with a data directory this node's copy of the catalog counts. Any thread. */
+    /**
+     * The starts of a data directory, according to this node's replica of the catalog. Thread-safe.
+     */
     public static long known(RaftNode raft, String incarnation) {
         return nodes(raft).stream()
                 .filter(node -> node.record().incarnation().toString().equals(incarnation))
@@ -55,7 +58,10 @@ public final class StartCount {
         return raft.replicas().get(0).state().knownNodes();
     }
 
-    /** What a catalog that counts so many starts knows better; empty if nothing. Any thread. */
+    /**
+     * Why a catalog with this count shows that the directory is stale; empty if it does not.
+     * Thread-safe.
+     */
     public String objection(long known) {
         long counts = starts;
         return known > counts
@@ -64,25 +70,25 @@ public final class StartCount {
     }
 
     /**
-     * Compares with the catalog, and tells its leader of this start until it knows. To be called
-     * again and again, by one thread.
+     * Compares the count with the catalog's, and reports this start to the catalog's leader until
+     * that has answered. Call it periodically, from one thread.
      *
      * @return what is wrong with the directory; empty if nothing
      */
     public String check(RaftNode raft) {
         String objection = objection(known(raft, incarnation.toString()));
-        boolean tells =
-                !told
+        boolean due =
+                !reported
                         && nodes(raft).size() > 1
                         && nodes(raft).stream()
                                 .anyMatch(n -> n.record().incarnation().equals(incarnation))
                         && !raft.replicas().get(0).leaderHint().isEmpty()
-                        && System.nanoTime() - tellNotBefore >= 0;
-        return objection.isEmpty() && tells ? tell(raft) : objection;
+                        && System.nanoTime() - reportNotBefore >= 0;
+        return objection.isEmpty() && due ? report(raft) : objection;
     }
 
-    /** The leader takes it only when all members can read it. */
-    private String tell(RaftNode raft) {
+    /** Reports this start. The leader accepts the command only if all nodes can read it. */
+    private String report(RaftNode raft) {
         if (!counted) {
             long next = starts + 1;
             directory.update(identity -> identity.withStarts(next));
@@ -91,11 +97,11 @@ public final class StartCount {
         }
         try (PeerClient client = raft.peerClient()) {
             String refusal = client.tell(new StartNodeCommand(id, incarnation, starts, start));
-            told = true;
+            reported = true;
             return refusal.isEmpty() ? "" : "another copy of it was started as well";
         } catch (IOException e) {
             LOG.debug("cannot record this start in the catalog; retrying", e);
-            tellNotBefore = System.nanoTime() + TELL_AGAIN_NANOS;
+            reportNotBefore = System.nanoTime() + RETRY_NANOS;
             return "";
         }
     }

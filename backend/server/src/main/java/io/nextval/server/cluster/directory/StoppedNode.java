@@ -14,18 +14,18 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The data directory of a node that does not run, locked, and the exchange of all that is in it for
- * a cluster of this one node. The caller's thread.
+ * The locked data directory of a stopped node. {@link #exchange} replaces its contents with those
+ * of a new single-node cluster. Not thread-safe.
  *
  * <pre>
- *   recovered/                the data directory of the new cluster, while it is made
- *   lost-cluster-ID/          what was there before: node.properties and raft/
+ *   recovered/                the data directory of the new cluster, while it is written
+ *   lost-cluster-ID/          the previous contents: node.properties and raft/
  * </pre>
  *
- * <p><b>Why it may end at any moment.</b> Until {@code raft} is moved away, the directory is what
- * it was, and the next try begins anew. From then on the new one is whole, and the next try goes on
- * with the same steps. Between the two the directory's identity and groups do not belong together,
- * and no node starts from it.
+ * <p><b>Why it survives a crash at any point.</b> Until {@code raft} is moved away, the old
+ * contents are unchanged, and the next attempt starts over. From then on the new directory is
+ * complete, and the next attempt resumes the remaining steps. During those steps the directory's
+ * identity and its groups do not match, so no node starts from it.
  */
 public final class StoppedNode implements AutoCloseable {
     private static final String RECOVERED = "recovered";
@@ -46,9 +46,10 @@ public final class StoppedNode implements AutoCloseable {
     }
 
     /**
-     * Locks the directory, and ends an exchange that was interrupted.
+     * Locks the directory, and completes an exchange that was interrupted.
      *
-     * @throws StartupException if there is none, a node uses it, or it has no groups
+     * @throws StartupException if the path is not a data directory, a node uses it, or it has no
+     *     groups
      */
     public static StoppedNode open(Path data) {
         if (!Files.exists(data.resolve(IDENTITY)) && !Files.exists(data.resolve(RAFT))) {
@@ -82,7 +83,7 @@ public final class StoppedNode implements AutoCloseable {
         }
     }
 
-    /** Whether an exchange was interrupted and is done since this was opened. */
+    /** Whether {@link #open} has completed an interrupted exchange. */
     public boolean resumed() {
         return resumed;
     }
@@ -95,7 +96,7 @@ public final class StoppedNode implements AutoCloseable {
         return identity.clusterId();
     }
 
-    /** What the directory is known by in the new cluster. */
+    /** The directory's incarnation in the new cluster. */
     public UUID newIncarnation() {
         return newIncarnation;
     }
@@ -105,13 +106,13 @@ public final class StoppedNode implements AutoCloseable {
         return identity.groups();
     }
 
-    /** Where the other nodes found this one. */
+    /** This node's last known Raft address. */
     public HostPort address() {
         HostPort address = identity.peers().get(identity.peerId());
         return address == null ? new HostPort("127.0.0.1", 0) : address;
     }
 
-    /** Where the groups are. */
+    /** The directory that holds the groups. */
     public Path raft() {
         return directory.raft();
     }
@@ -149,9 +150,10 @@ public final class StoppedNode implements AutoCloseable {
     }
 
     /**
-     * Makes of the directory that of a cluster of one node, with an identity that no other has.
+     * Converts the directory into that of a single-node cluster, with a new cluster id and a new
+     * incarnation.
      *
-     * @return where the old groups are kept
+     * @return the directory that keeps the old groups
      * @throws StartupException if it cannot be written
      */
     public Path exchange(Groups groups) {
@@ -190,7 +192,7 @@ public final class StoppedNode implements AutoCloseable {
         }
     }
 
-    /** Does what is left of an exchange once the old groups were moved away; false if nothing. */
+    /** Completes an exchange whose old groups were moved away; false if there is none. */
     private static boolean resume(Path data) throws IOException {
         Path made = data.resolve(RECOVERED);
         Path identity = made.resolve(IDENTITY);

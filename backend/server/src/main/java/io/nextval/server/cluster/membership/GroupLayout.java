@@ -29,34 +29,34 @@ import java.util.function.Predicate;
  * <p>All methods are pure functions. Nodes are named by their {@linkplain PeerIds peer ids}.
  */
 public final class GroupLayout {
-    /** The catalog is small, and without it nobody logs in and nothing is created. */
-    private static final int CATALOG_MEMBERS_MAX = 5;
+    /** The catalog is small, and logins and DDL depend on it. */
+    private static final int CATALOG_VOTERS_MAX = 5;
 
     private GroupLayout() {}
 
     /**
-     * The members that a group is to have, first the one that is to lead it. Neighbours in a ring
-     * of all nodes, in which those of one zone stand apart.
+     * The voters that a group should have, its preferred leader first. They are consecutive nodes
+     * of a ring in which the zones alternate.
      *
      * @param group 0 is the catalog
      * @param groups how many sequencer groups there are
-     * @param replicas how many members a sequencer group is to have
+     * @param replicas how many voters a sequencer group should have
      */
     public static List<String> voters(int group, int groups, List<KnownNode> nodes, int replicas) {
         List<String> ring = ring(nodes);
         int size = ring.size();
-        int most = group == 0 ? Math.max(CATALOG_MEMBERS_MAX, replicas) : replicas;
+        int most = group == 0 ? Math.max(CATALOG_VOTERS_MAX, replicas) : replicas;
         int count = Math.min(most, size);
         count -= count > 0 && count % 2 == 0 ? 1 : 0;
         int first = group == 0 ? 0 : 1 + (group - 1) * size / Math.max(1, groups);
-        List<String> members = new ArrayList<>();
+        List<String> voters = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            members.add(ring.get((first + i) % size));
+            voters.add(ring.get((first + i) % size));
         }
-        return members;
+        return voters;
     }
 
-    /** The nodes that stay, one of each zone after the other. */
+    /** The nodes that are not leaving, taken from each zone in turn. */
     private static List<String> ring(List<KnownNode> nodes) {
         Map<String, List<String>> zones = new TreeMap<>();
         nodes.stream()
@@ -78,14 +78,15 @@ public final class GroupLayout {
     }
 
     /**
-     * The next change of a group; null if it is as it should be, or has to wait. After it, a
-     * majority answers, or it is not made.
+     * The next change of a group; null if none is needed, or if the change has to wait. The voters
+     * change only if a quorum of the new voters is ready.
      *
-     * @param now who is in it; settled
-     * @param self the leader, who cannot take its own vote away: it has to give up the lead first
-     * @param wanted what {@link #voters} says
-     * @param staying all nodes of the cluster but those that leave
-     * @param ready whether a node was heard of lately and has nearly all of the log
+     * @param now the current configuration, which must be settled
+     * @param self the leader. It cannot take its own vote away, and must transfer its leadership
+     *     first
+     * @param wanted the result of {@link #voters}
+     * @param staying the nodes of the cluster that are not leaving
+     * @param ready whether a node has answered recently and has nearly all of the log
      */
     public static @Nullable GroupPeers next(
             GroupPeers now,
@@ -102,7 +103,7 @@ public final class GroupLayout {
         return answering * 2 > next.voters().size() ? next : null;
     }
 
-    /** As {@link #next}, whoever answers afterwards. */
+    /** As {@link #next}, without the check for a quorum. */
     static @Nullable GroupPeers step(
             GroupPeers now,
             String self,
@@ -146,8 +147,8 @@ public final class GroupLayout {
     }
 
     /**
-     * The member that is to lead: the first of the wanted ones that votes already; else the leader
-     * keeps the lead, unless it leaves.
+     * The voter that should lead: the first wanted node that already votes. If there is none, the
+     * current leader keeps the group, unless it is leaving.
      */
     public static String leader(
             GroupPeers now, String self, List<String> wanted, Collection<String> staying) {

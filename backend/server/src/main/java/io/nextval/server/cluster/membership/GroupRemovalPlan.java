@@ -87,8 +87,8 @@ final class GroupRemovalPlan {
     /** The leader for the next step. A leaving leader transfers leadership first, if it can. */
     private String leader() {
         return now.voters().stream()
-                .filter(member -> staying.contains(member) && answers(member))
-                .min(Comparator.comparing(member -> !PeerIds.node(member).equals(group.leader())))
+                .filter(voter -> staying.contains(voter) && answers(voter))
+                .min(Comparator.comparing(voter -> !PeerIds.node(voter).equals(group.leader())))
                 .orElse(now.voters().get(0));
     }
 
@@ -120,12 +120,12 @@ final class GroupRemovalPlan {
     /** Summarizes the result in one line; call it after {@link #simulate}. */
     String line() {
         boolean leads = group.leader().equals(node);
-        List<String> members = now.voters().stream().map(PeerIds::node).toList();
+        List<String> voters = now.voters().stream().map(PeerIds::node).toList();
         return name()
                 + ": "
                 + (leads ? node + " transfers leadership, " : "")
-                + NodeNames.and(members)
-                + (members.size() == 1 ? " votes" : " vote");
+                + NodeNames.and(voters)
+                + (voters.size() == 1 ? " votes" : " vote");
     }
 
     private String name() {

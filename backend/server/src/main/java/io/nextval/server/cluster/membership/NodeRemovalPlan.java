@@ -38,7 +38,7 @@ public sealed interface NodeRemovalPlan {
      * One group.
      *
      * @param number 0 for the catalog
-     * @param leader id of the node that leads, empty if none does
+     * @param leader the leader's node id; empty if there is none
      */
     record Group(int number, GroupPeers peers, String leader) {}
 

@@ -51,7 +51,7 @@ public final class VoterReplacement {
     /** The next change of a settled group; null if none is needed or possible. */
     public @Nullable GroupPeers next(GroupPeers now) {
         boolean odd = now.voters().size() % 2 == 1;
-        String filler = waitsInVain(now) ? best(now) : null;
+        String filler = awaitsDeadLearner(now) ? best(now) : null;
         if (filler != null && (!odd || best(now.promoted(filler)) != null)) {
             return now.promoted(filler);
         }
@@ -66,7 +66,7 @@ public final class VoterReplacement {
     }
 
     /** Whether the group has too few voters, and a learner that should become one is dead. */
-    private boolean waitsInVain(GroupPeers now) {
+    private boolean awaitsDeadLearner(GroupPeers now) {
         return now.voters().size() < wanted.size()
                 && wanted.stream().filter(now.learners()::contains).anyMatch(dead);
     }

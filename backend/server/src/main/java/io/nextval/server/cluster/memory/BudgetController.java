@@ -184,7 +184,7 @@ public final class BudgetController implements AutoCloseable {
         }
     }
 
-    /** False while a replica here catches up: its group may use more than this node knows. */
+    /** False while a local replica catches up: its group may use more than this node knows. */
     private boolean seesAllGroups() {
         return view.replicas().stream().allMatch(m -> m.keepsUp() || m.leader().isEmpty());
     }

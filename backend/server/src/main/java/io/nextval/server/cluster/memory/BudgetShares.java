@@ -8,8 +8,9 @@ import java.util.List;
  * <p>A busy sequence lives in one group, so equal shares would leave most of the budget unused.
  * Instead, each group's limit is what it uses plus a part of what is free. A leader raises its
  * group's limit only by what no other group's limit claims, and lowers it when the free memory has
- * shrunk. So the limits add up to the budget at most, even while a group has no leader. Between
- * half and all of an equal part nothing changes, which keeps the log quiet.
+ * shrunk. So the limits add up to the budget at most, even while a group has no leader. A limit
+ * stays unchanged while the group's headroom is between half and all of an equal part, which saves
+ * log entries.
  */
 final class BudgetShares {
     /** Smaller changes are not worth a log entry. */
@@ -31,29 +32,29 @@ final class BudgetShares {
     static long limit(long budgetBytes, List<Share> shares, int group) {
         Share own = shares.get(group);
         long used = shares.stream().mapToLong(Share::usedBytes).sum();
-        long room = own.limitBytes() - own.usedBytes();
+        long headroom = own.limitBytes() - own.usedBytes();
         if (used > budgetBytes) {
             // Below the use, so that what is freed is not taken again before the total fits.
-            return room < 0
+            return headroom < 0
                     ? own.limitBytes()
                     : (long) ((double) own.usedBytes() * budgetBytes / used);
         }
         long part = (budgetBytes - used) / shares.size();
         long others = shares.stream().mapToLong(Share::claimedBytes).sum() - own.claimedBytes();
         long wanted = own.usedBytes() + part / 4 * 3;
-        if (room > part + STEP_BYTES) {
+        if (headroom > part + STEP_BYTES) {
             return wanted;
         }
         long raised = Math.min(wanted, budgetBytes - others);
-        return room < part / 2 && raised > own.limitBytes() + STEP_BYTES
+        return headroom < part / 2 && raised > own.limitBytes() + STEP_BYTES
                 ? raised
                 : own.limitBytes();
     }
 
     /**
      * How much a group could hold if it got all free memory; the value in its log if that is close
-     * enough. Default quotas go by this, because a group's own limit has only a part of what is
-     * free.
+     * enough. Default quotas are based on this, because a group's own limit has only a part of what
+     * is free.
      */
     static long ceiling(long budgetBytes, List<Share> shares, int group, long loggedBytes) {
         long free = budgetBytes - shares.stream().mapToLong(Share::usedBytes).sum();

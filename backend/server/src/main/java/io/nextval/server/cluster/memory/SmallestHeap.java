@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks the smallest heap in the cluster from what the other nodes report. One thread.
+ * Tracks the smallest heap in the cluster from what the other nodes report. Not thread-safe.
  *
  * <p>A node that does not answer is probably restarting, so for a grace period it counts with the
  * heap that it reported last, or with the heap in the log if it reported none. After that it does
@@ -23,9 +23,9 @@ final class SmallestHeap {
     }
 
     /**
-     * Takes one round of answers and returns the smallest heap.
+     * Records the latest reports, and returns the smallest heap.
      *
-     * @param nodes the other nodes that count
+     * @param nodes the nodes whose heaps count
      * @param answers the heaps of those that answered
      * @param loggedBytes the smallest heap according to the log; 0 if it has none
      */

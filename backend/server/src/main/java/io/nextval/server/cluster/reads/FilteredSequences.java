@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Those sequences of a list whose names pass a test. */
+/** A view of the sequences in a list whose names match a predicate. */
 record FilteredSequences(SequenceList all, Predicate<SequenceName> shown) implements SequenceList {
     @Override
     public int size() {

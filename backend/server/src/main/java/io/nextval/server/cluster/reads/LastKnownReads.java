@@ -53,7 +53,7 @@ public final class LastKnownReads {
         return lists;
     }
 
-    /** What the lookup finds of these sequences. */
+    /** The results of the lookup for these sequences. */
     public <T> Map<SequenceName, T> named(Set<SequenceName> names, NameLookup<T> lookup) {
         List<GroupReading<Map<SequenceName, T>>> readings =
                 read(state -> GroupReading.lookUp(state, names, lookup));

@@ -6,7 +6,7 @@ import io.nextval.server.state.view.SequenceInfo;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads something of one sequence. It blocks the group's log, so it must be fast. */
+/** Reads a value from one sequence. It blocks the group's log, so it must be fast. */
 @FunctionalInterface
 public interface NameLookup<T> {
     /** Finds the {@link SequenceInfo}. */

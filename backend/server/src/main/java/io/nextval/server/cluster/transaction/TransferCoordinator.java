@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the {@link TransferProtocol} on this node's replicas, for {@link TwoPhaseCommit}. It gives
- * up a move that is stuck, because the frozen slots can be served by their source. A rename has a
- * client that waits for it, and is tried until it is decided.
+ * Runs the {@link TransferProtocol} on this node's replicas, for {@link TwoPhaseCommit}. It aborts
+ * a move that is stuck, so that the source can serve the frozen slots again. A rename has a client
+ * that waits for it, and is retried until it is decided.
  */
 final class TransferCoordinator implements TransferProtocol.Groups<GroupUnavailableException> {
     private static final Logger LOG = LoggerFactory.getLogger(TransferCoordinator.class);

@@ -51,8 +51,8 @@ public final class TwoPhaseCommitCoordinator implements Waiter, AutoCloseable {
      * Returns the outcome of a task for the client that started it: {@link Answer.Done}, {@link
      * Answer.Rejected}, or {@link Answer.Held} in the catalog's log time. Fails with {@link
      * GroupUnavailableException} if this node is not the catalog's leader or loses leadership
-     * first; the client then retries on the new leader with the same ticket. Completes on a thread
-     * that must not block.
+     * first; the client then retries on the new leader with the same request id. Completes on a
+     * thread that must not block.
      */
     public CompletableFuture<Answer> await(long taskId) {
         if (!catalog.leading()) {

@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  * versions too.
  */
 final class DiskCheck {
-    /** Enough for a slow disk to finish the fsync that it is in, and one more. */
+    /** Enough for a slow disk to finish its current fsync, and one more. */
     private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_400);
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -32,7 +32,7 @@ final class DiskCheck {
 
     /**
      * Whether the follower gets a new entry onto its disk in time. The entry need not be committed,
-     * which would also take this node's disk, and that may be the slow one. Blocks; the group
+     * because a commit also needs this node's disk, which may be the slow one. Blocks; the group
      * serves meanwhile.
      */
     static boolean passes(GroupReplica replica, RaftPeerId follower) {

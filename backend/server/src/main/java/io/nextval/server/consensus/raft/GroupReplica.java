@@ -85,7 +85,7 @@ public final class GroupReplica implements GroupLog, AutoCloseable {
         this.link = new LeaderLink(group, peers -> PeerClient.ordering(groupId, peers, tls));
     }
 
-    /** Number of the group: 0 is the catalog, 1 and up are sequencer groups. */
+    /** The group's number: 0 is the catalog, 1 and up are sequencer groups. */
     public int group() {
         return group;
     }

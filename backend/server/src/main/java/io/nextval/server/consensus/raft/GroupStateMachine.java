@@ -53,31 +53,33 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Ratis' face of one group's {@link GroupState}: feeds it the committed entries in order, saves and
- * loads its snapshots, and tells the {@link GroupReplica} who leads. The state itself is pure; all
- * that touches threads, files and Ratis is here.
+ * Adapts one group's {@link GroupState} to Ratis. It applies the committed entries in order, saves
+ * and loads snapshots, and notifies the {@link GroupReplica} of leader changes. The state itself is
+ * pure; everything that involves threads, files or Ratis is here.
  *
- * <p>{@link #state} is changed by Ratis' apply thread of this group only (and while it is stopped,
- * by the snapshot installation); other threads may read what {@link GroupState} publishes for them.
+ * <p>Only the group's apply thread changes {@link #state}, or the installation of a snapshot while
+ * that thread is paused. Other threads may call the thread-safe methods of {@link GroupState}.
  */
 final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     private static final Logger LOG = LoggerFactory.getLogger(GroupStateMachine.class);
     private static final long SAVE_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * What a node that starts again has to apply at most: some 0.3 seconds of work. A new sequence
-     * counts as much as an entry, which may make hundreds, and a long entry as much as several. A
-     * large state, which takes long to write, is saved less often.
+     * The most entries that a restarting node should have to replay: about 0.3 seconds of work.
+     * Each new sequence counts as an entry, because one entry may create hundreds, and a long entry
+     * counts as several. A large state takes long to write, and is saved less often.
      */
     private static final long ENTRIES_UNSAVED_MAX = 10_000;
 
-    private static final int LOG_BYTES_FOR_AN_ENTRY = 200;
-    private static final int STATE_BYTES_FOR_AN_ENTRY = 400;
+    private static final int LOG_BYTES_PER_ENTRY = 200;
+    private static final int STATE_BYTES_PER_ENTRY = 400;
 
-    /** At full load, what is written of a large state takes so small a part of the time. */
-    private static final int TIMES_BETWEEN_SAVES = 10;
+    /**
+     * The pause after a snapshot, as a multiple of its duration. It limits the cost at full load.
+     */
+    private static final int PAUSE_FACTOR = 10;
 
-    /** A node that starts has better things to do. */
+    /** How long a replica that has loaded a snapshot leaves the processor to catching up. */
     private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final SnapshotRetentionPolicy KEPT =
@@ -91,7 +93,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final SegmentNames segmentNames = new SegmentNames();
     private final AtomicBoolean saving = new AtomicBoolean();
-    private final AtomicBoolean ordered = new AtomicBoolean();
+    private final AtomicBoolean snapshotRequested = new AtomicBoolean();
     private final int group;
     private final GroupReplica replica;
     private final ExecutorService saver;
@@ -111,34 +113,34 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     private @Nullable RaftLog log;
 
     /**
-     * The last entry in the newest snapshot on the disk. It only grows: an installed one can
-     * overtake one that is still being saved, and Ratis ends a group that tells of less than
-     * before.
+     * The index of the last entry in the newest durable snapshot. It never decreases: an installed
+     * snapshot can overtake one that is still being saved, and Ratis closes a group that reports a
+     * smaller index than before.
      */
     private final AtomicLong snapshotIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
-    /** How many sequences are in it. */
+    /** The number of sequences in that snapshot. */
     private volatile int savedSequences;
 
-    /** What the entries since the last one count for by their length; the apply thread only. */
+    /** The length of the entries since the last snapshot, counted in entries. Apply thread only. */
     private long unsavedLength;
 
-    /** After one that failed: a long log asks for another with each entry. */
+    /** Delays the retry of a failed snapshot, which Ratis requests at each entry of a long log. */
     private volatile long saveNotBefore = System.nanoTime();
 
-    /** After one that took long; only an order comes before this. */
-    private volatile long restUntil = System.nanoTime();
+    /** The end of the pause after a snapshot. Only {@link #requestSnapshot} overrides it. */
+    private volatile long pauseUntil = System.nanoTime();
 
-    /** The last one that Ratis was told of; the apply thread only. */
+    /** The snapshot index that was last reported to Ratis. Apply thread only. */
     private long reportedIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** After so many entries the state is saved, whether or not Ratis asks. */
     private volatile long saveAfterEntries = ENTRIES_UNSAVED_MAX;
 
-    /** The log has a configuration that no file has, so no snapshot may replace the log. */
+    /** Set if a configuration exists only in the log, so no snapshot may replace the log. */
     private volatile boolean configurationUnsaved;
 
-    /** No state is saved unasked before this time. */
+    /** Before this time, {@link #saveAfterEntries} causes no snapshot. */
     private long startedNanos = System.nanoTime();
 
     GroupStateMachine(
@@ -211,7 +213,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         return super.flush(index);
     }
 
-    /** Right before Ratis puts a snapshot of the leader into its place. */
+    /** Called right before Ratis moves a snapshot from the leader into place. */
     @Override
     public void pause() {
         try {
@@ -229,7 +231,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         setLastAppliedTermIndex(null);
         changing.lock();
         try {
-            // The heap has no room for two states. Readers of sequences wait for the lock; the
+            // The heap cannot hold two states. Readers of sequences wait for the lock; the
             // catalog is read without it, and is small.
             if (group != GroupState.CATALOG_GROUP) {
                 state = GroupState.empty(group);
@@ -249,8 +251,9 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     }
 
     /**
-     * Accepts what this node's own proposer hands over, and from elsewhere only what {@link
-     * PeerRequests} lists: the Raft port is no way around the front end.
+     * Accepts the entries of this node's proposer. From other nodes it accepts only the commands
+     * that {@link PeerRequests} lists, so the Raft port cannot bypass the checks on client
+     * requests.
      */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
@@ -305,14 +308,14 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         }
 
         replica.applied(batch, state);
-        unsavedLength += data.size() / LOG_BYTES_FOR_AN_ENTRY;
+        unsavedLength += data.size() / LOG_BYTES_PER_ENTRY;
         if (unsaved(entry.getIndex()) >= saveAfterEntries
                 && System.nanoTime() - startedNanos >= 0) {
             saveIfPossible(false);
         }
         if (transaction.getStateMachineContext() instanceof PendingBatch pending) {
             replica.meters().handedOut(state.handedOut() - handedOutBefore);
-            passed(entry.getIndex(), pending.times(), from);
+            recordTimes(entry.getIndex(), pending.times(), from);
             pending.applied(answers);
             List<SequenceInfo> nearEnds = state.nearEnds();
             if (!nearEnds.isEmpty()) {
@@ -323,13 +326,15 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         return CompletableFuture.completedFuture(PeerRequests.reply(batch, answers));
     }
 
-    /** The work that no snapshot has, up to this entry: see {@link #ENTRIES_UNSAVED_MAX}. */
+    /**
+     * The work to replay up to this entry, counted in entries; see {@link #ENTRIES_UNSAVED_MAX}.
+     */
     private long unsaved(long index) {
         int created = state.size().sequences() - savedSequences;
         return index - snapshotIndex.get() + Math.max(created, unsavedLength);
     }
 
-    private void passed(long index, EntryTimes entry, long from) {
+    private void recordTimes(long index, EntryTimes entry, long from) {
         long now = System.nanoTime();
         long committed = times.committed(index, from);
         entry.applied(times.onDisk(index, committed), committed, now);
@@ -375,7 +380,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         }
     }
 
-    private void stop(LogEntryProto at, RuntimeException cause, String wayOut) {
+    private void stop(LogEntryProto at, RuntimeException cause, String remedy) {
         fatal.accept(
                 new StartupException(
                         StartupException.EXIT_FAILURE,
@@ -386,33 +391,34 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
                                 + " cannot be applied ("
                                 + cause.getMessage()
                                 + ")"
-                                + wayOut,
+                                + remedy,
                         cause));
     }
 
     /**
-     * Takes the state on the apply thread and writes it on another. Ratis may purge its log up to
-     * what is returned here, so that is always a snapshot which is on the disk already. When the
-     * log has grown long, Ratis asks again with each entry until it is told of a newer one, so
-     * telling is all that is done then. A snapshot that was ordered is asked for once.
+     * Captures the state on the apply thread, and writes it on another. Ratis may purge its log up
+     * to the returned index, so that is always the index of a snapshot that is already durable.
+     * Once the log is long, Ratis calls this at each entry until it gets a newer index; if there is
+     * one, this only reports it. After {@link #requestSnapshot}, Ratis calls only once, so that
+     * call always tries to save.
      */
     @Override
     public long takeSnapshot() {
         long durable = snapshotIndex.get();
-        boolean news = durable > reportedIndex;
+        boolean unreported = durable > reportedIndex;
         reportedIndex = durable;
-        boolean asked = ordered.getAndSet(false);
-        if (asked || !news) {
-            saveIfPossible(asked);
+        boolean requested = snapshotRequested.getAndSet(false);
+        if (requested || !unreported) {
+            saveIfPossible(requested);
         }
         return durable;
     }
 
-    private void saveIfPossible(boolean asked) {
+    private void saveIfPossible(boolean requested) {
         TermIndex at = getLastAppliedTermIndex();
         if (at != null
                 && !configurationUnsaved
-                && (asked || System.nanoTime() - restUntil >= 0)
+                && (requested || System.nanoTime() - pauseUntil >= 0)
                 && at.getIndex() > snapshotIndex.get()
                 && System.nanoTime() - saveNotBefore >= 0
                 && saving.compareAndSet(false, true)) {
@@ -431,9 +437,11 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         }
     }
 
-    /** The next request saves the state even if there is an earlier snapshot to tell of. */
-    void orderSnapshot() {
-        ordered.set(true);
+    /**
+     * Makes the next {@link #takeSnapshot} save the state, even if it has a new index to report.
+     */
+    void requestSnapshot() {
+        snapshotRequested.set(true);
     }
 
     /** Whether a snapshot is being written. */
@@ -444,11 +452,11 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     private void save(SnapshotWriter snapshot, TermIndex at, int sequences, long from, long pause) {
         try {
             long bytes = snapshots.write(snapshot, at);
-            saveAfterEntries = Math.max(ENTRIES_UNSAVED_MAX, bytes / STATE_BYTES_FOR_AN_ENTRY);
+            saveAfterEntries = Math.max(ENTRIES_UNSAVED_MAX, bytes / STATE_BYTES_PER_ENTRY);
             savedSequences = sequences;
             snapshotIndex.accumulateAndGet(at.getIndex(), Math::max);
             replica.meters().saved(bytes, pause, System.nanoTime() - from);
-            restUntil = System.nanoTime() + TIMES_BETWEEN_SAVES * (System.nanoTime() - from);
+            pauseUntil = System.nanoTime() + PAUSE_FACTOR * (System.nanoTime() - from);
             snapshots.cleanupOldSnapshots(KEPT);
             LOG.info("group {}: saved snapshot at log index {}", group, at.getIndex());
         } catch (IOException e) {
@@ -464,8 +472,8 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
     }
 
     /**
-     * Answers what a peer may ask of this node's own state. It is answered only when everything in
-     * the log was applied, because the peer relies on a "no".
+     * Answers a peer's stale read. An answer that depends on the state is given only when the whole
+     * log is applied, because the peer relies on a negative answer.
      */
     @Override
     public CompletableFuture<Message> query(Message request) {
@@ -485,9 +493,10 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         }
     }
 
-    /** On the apply thread, right after Ratis has tried to write the configuration to its file. */
+    /** Called on the apply thread, right after Ratis has tried to save the configuration file. */
     @Override
-    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    public void notifyConfigurationChanged(
+            long term, long index, RaftConfigurationProto configuration) {
         try {
             if (!ReceivedConfiguration.isSaved(snapshots.logDirectory(), index)) {
                 throw new IOException("the Raft configuration file was not saved");
@@ -514,7 +523,7 @@ final class GroupStateMachine extends BaseStateMachine implements LoadHint {
         LOG.debug("group {}: snapshot installation at {}: {}", group, peer, result);
     }
 
-    /** Before anybody is told that the entry was not written. */
+    /** Called before any caller learns that the entry was not written. */
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto failedEntry) {
         PeerRpcType.logFailed(getServer().join(), getGroupId());

@@ -32,8 +32,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * A client of the peers' Raft ports: of the catalog while a node starts, or of any group for as
- * long as the node runs. All calls block for a few seconds at most.
+ * A client of the peers' Raft ports. It addresses the catalog, or any other group whose commands a
+ * node forwards. Calls block for a few seconds at most.
  */
 public final class PeerClient implements AutoCloseable {
 
@@ -43,7 +43,7 @@ public final class PeerClient implements AutoCloseable {
     private final RaftGroupId group;
     private final RaftClient client;
 
-    /** For the requests that bypass {@link #client}, whose call ids are its own. */
+    /** The client id of requests that bypass {@link #client}, which assigns its own call ids. */
     private final ClientId direct = ClientId.randomId();
 
     private final AtomicLong calls = new AtomicLong();
@@ -53,9 +53,9 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * A client of nodes whose cluster is not known yet, for {@link #question} alone.
+     * A client for control requests only, such as {@link #question}. It needs no cluster id.
      *
-     * @param nodes where they are, by any names
+     * @param nodes their Raft addresses, under names of the caller's choice
      */
     public static PeerClient asking(Map<String, HostPort> nodes, ServerTls tls) {
         List<RaftPeer> peers = new ArrayList<>();
@@ -88,7 +88,7 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Asks one peer which peers it was given.
+     * Asks one peer for its peer list.
      *
      * @throws IOException if the peer does not answer
      */
@@ -97,17 +97,17 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Asks one peer a question, whatever cluster it is of.
+     * Sends a control request to one peer, which may belong to any cluster.
      *
-     * @throws IOException if the peer does not answer, or does not know such questions
+     * @throws IOException if the peer does not answer, or does not support the request
      */
     public String question(String peer, String question) throws IOException {
         return ((PeerClientRpc) client.getClientRpc()).question(RaftPeerId.valueOf(peer), question);
     }
 
     /**
-     * Asks one peer a question that only an older version does not know; its answer is empty then.
-     * It hangs up on the question, and answers what it knows.
+     * As {@link #question}, but returns an empty string if the peer's version does not support the
+     * request. Such a peer fails the request, but still serves {@link #peerList}.
      *
      * @throws IOException if the peer does not answer
      */
@@ -126,9 +126,9 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Asks one peer a question without waiting: the answer; empty if the peer is up and does not
-     * understand. The future fails if there is no answer in time, and completes on a thread that
-     * must not be blocked.
+     * Sends a control request without blocking. The result is empty if the peer is running but does
+     * not support the request. The future fails if no answer arrives in time, and completes on a
+     * thread that must not block.
      */
     public CompletableFuture<String> questioned(String peer, String question, long millisMax) {
         return ((PeerClientRpc) client.getClientRpc())
@@ -136,8 +136,8 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Tells the catalog something that {@link PeerRequests} lists, wherever its leader is. Returns
-     * what is wrong with it, empty if it was taken.
+     * Sends one of the commands that {@link PeerRequests} lists to the catalog's leader. Returns
+     * the reason for a rejection, or an empty string if the command was accepted.
      *
      * @throws IOException if no leader could be reached; try again
      */
@@ -155,19 +155,19 @@ public final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Returns a function that sends the command to a member without blocking. All requests of one
+     * Returns a function that sends the command to a voter without blocking. All requests of one
      * function have the same call id. Its futures complete on a thread that must not block.
      */
     Function<RaftPeerId, CompletableFuture<RaftClientReply>> submission(Command command) {
         Message message = PeerRequests.submit(command);
         long callId = calls.incrementAndGet();
-        return member ->
+        return voter ->
                 client.getClientRpc()
                         .sendRequestAsync(
                                 RaftClientRequest.newBuilder()
                                         .setClientId(direct)
                                         .setCallId(callId)
-                                        .setServerId(member)
+                                        .setServerId(voter)
                                         .setGroupId(group)
                                         .setMessage(message)
                                         .setType(RaftClientRequest.writeRequestType())

@@ -35,10 +35,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The little that nodes say to one another over the Raft port beside the log itself: "record me in
- * the catalog", "let me in", "I start", "put this barrier or this step of a task into the log"
- * (writes), and "what do you know of me?" and "do you read this feature of command?" (reads of the
- * peer alone).
+ * Encodes and checks the Ratis client requests that nodes send each other over the Raft port.
+ * Stateless.
+ *
+ * <ul>
+ *   <li>A write carries a command: the registration, admission or start of a node, a barrier, a
+ *       check of the sequences, or a step of a cross-group transaction.
+ *   <li>A stale read is answered by one peer alone. Earlier releases use it to ask for the
+ *       incarnation of a node, and whether the peer supports a feature.
+ * </ul>
  */
 public final class PeerRequests {
     private static final String KNOWN = "known ";
@@ -60,15 +65,15 @@ public final class PeerRequests {
 
     private PeerRequests() {}
 
-    /** Asks a group to apply a barrier or a step of a task; send it as a write. */
+    /** The request that asks a group to apply a command; send it as a write. */
     static Message submit(Command command) {
         return message(BatchCodec.encode(new Batch(0, List.of(command))));
     }
 
     /**
-     * The answer to {@link #submit}.
+     * Decodes the reply to {@link #submit}.
      *
-     * @throws CommandFormatException if it is none
+     * @throws CommandFormatException if the reply is malformed
      */
     static Answer answerTo(Command command, Message reply) {
         if (isStep(command)) {
@@ -106,17 +111,17 @@ public final class PeerRequests {
                         BatchCodec.encode(new Batch(logTimeMillis.getAsLong(), commands)));
     }
 
-    /** Asks a peer which disk it knows the node {@code id} by; send it as a stale read. */
+    /** The stale read with which release a1944e3 asks for the incarnation of a node. */
     public static Message whoIs(String id) {
         return Message.valueOf(id);
     }
 
-    /** The answer of a peer that has entries it does not know to be committed. */
+    /** The answer of a peer whose log has entries that it has not applied yet. */
     static Message unsure() {
         return Message.valueOf(UNSURE);
     }
 
-    /** True if the peer could not tell yet. */
+    /** Whether the peer could not answer yet, see {@link #unsure}. */
     public static boolean isUnsure(Message answer) {
         return answer.getContent().toStringUtf8().equals(UNSURE);
     }
@@ -127,7 +132,7 @@ public final class PeerRequests {
         return text.startsWith(KNOWN) ? text.substring(KNOWN.length()) : "";
     }
 
-    /** What is wrong with a {@link RecordNodeCommand} according to the answer, empty if nothing. */
+    /** Why a command was rejected, according to its reply; empty if it was accepted. */
     public static String refusal(Message answer) {
         String text = answer.getContent().toStringUtf8();
         return text.equals(OK) ? "" : text;
@@ -136,13 +141,13 @@ public final class PeerRequests {
     /**
      * Whether another node may write this to the log.
      *
-     * @param allSupport whether all members are known to read such commands; after a no the other
-     *     node tries again
+     * @param allSupport whether all nodes can read a command. If not, the request is refused, and
+     *     the sender retries
      */
     static boolean acceptable(ByteString content, Predicate<Command> allSupport) {
         try {
             for (Command command : BatchCodec.decode(content.asReadOnlyByteBuffer()).commands()) {
-                if (!isOfNodes(command)
+                if (!isAllowedFromPeers(command)
                         || (command.feature() != Feature.BASE && !allSupport.test(command))) {
                     return false;
                 }
@@ -153,7 +158,7 @@ public final class PeerRequests {
         }
     }
 
-    private static boolean isOfNodes(Command command) {
+    private static boolean isAllowedFromPeers(Command command) {
         return command instanceof RecordNodeCommand
                 || command instanceof AdmitNodeCommand
                 || command instanceof StartNodeCommand
@@ -162,7 +167,7 @@ public final class PeerRequests {
                 || isStep(command);
     }
 
-    /** The same in a group all of whose members read everything. */
+    /** Whether another node may write this to the log, if all nodes can read every command. */
     static boolean acceptable(ByteString content) {
         return acceptable(content, feature -> true);
     }
@@ -179,7 +184,7 @@ public final class PeerRequests {
         return Message.valueOf(OK);
     }
 
-    /** All that a refusal says, in one line for who operates the node. */
+    /** A refusal's message, detail and hint as one line for the operator. */
     public static String text(Answer.Rejected refusal) {
         StringBuilder text = new StringBuilder(ReplicatedTexts.reword(refusal.message()));
         for (String more : List.of(refusal.detail(), refusal.hint())) {

@@ -63,17 +63,17 @@ public final class RaftNode implements AutoCloseable {
     private final LeadershipTransfers transfers = new LeadershipTransfers();
 
     /**
-     * Opens the storage in {@code directory}, recovering every group found there, and starts to
-     * talk to the peers.
+     * Opens the storage in {@code directory}, recovering every group found there, and connects to
+     * the peers.
      *
-     * @param id this node's, see {@link PeerIds}
-     * @param clusterId part of each group's identity, so that clusters never mix; null for a node
-     *     that belongs to none yet, see {@link #belongTo}
+     * @param id this node's {@linkplain PeerIds peer id}
+     * @param clusterId part of each group's id, so that clusters never mix; null if the node
+     *     belongs to no cluster yet, see {@link #belongTo}
      * @param groups how many groups there are, the catalog included
      * @param port where the peers connect; closed by the caller
-     * @param peers where the nodes are found, this one included, by the names of {@link PeerIds}
-     * @param tls between the nodes
-     * @param fatal told why this node must stop
+     * @param peers the Raft addresses of all nodes, this one included, by peer id
+     * @param tls the TLS settings for connections between nodes
+     * @param fatal receives the reason why this node must stop
      * @throws StartupException if the storage cannot be opened
      */
     public RaftNode(
@@ -89,10 +89,10 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * The same for a node that has added groups.
+     * Opens a node that may have groups which were added after the bootstrap.
      *
-     * @param firstVoters what {@link #createAdded} was given, by group; the group behind {@code
-     *     groups} may be incomplete
+     * @param firstVoters the voters that {@link #createAdded} was given, by group. If it lists
+     *     group number {@code groups}, the creation of that group may be incomplete
      */
     public RaftNode(
             String id,
@@ -124,7 +124,7 @@ public final class RaftNode implements AutoCloseable {
         this.server = open(id, directory, port, firstVoters);
     }
 
-    /** Says which cluster this node is of, if that was not known before. */
+    /** Sets this node's cluster, if the constructor was given none. */
     public void belongTo(UUID clusterId, int groups) {
         for (int g = replicas.size(); g < groups; g++) {
             replicas.add(newReplica(clusterId, g));
@@ -137,7 +137,7 @@ public final class RaftNode implements AutoCloseable {
                 id -> new GroupReplica(group, id, addresses::all, versions, tls));
     }
 
-    /** Where nodes are found from here on; others stay where they were. */
+    /** Sets the addresses of these nodes, by peer id. Other nodes keep theirs. */
     public synchronized void find(Map<String, HostPort> moved) {
         moved.forEach(
                 (id, address) -> {
@@ -150,7 +150,7 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /** Where a node is found at the moment, by its name of {@link PeerIds}; null if unknown. */
+    /** The current address of the node with this peer id; null if it is unknown. */
     public @Nullable HostPort address(String id) {
         return addresses.get(id);
     }
@@ -169,7 +169,7 @@ public final class RaftNode implements AutoCloseable {
                             .setOption(RaftStorage.StartupOption.RECOVER)
                             .setStateMachineRegistry(this::stateMachine)
                             .build();
-            for (RaftPeer peer : addresses.all()) { // before the logs tell where they were once
+            for (RaftPeer peer : addresses.all()) { // the logs may hold outdated addresses
                 PeerRpcType.find(opened, peer);
             }
             PeerRpcType.disk(opened).onFailure(fatal);
@@ -194,9 +194,7 @@ public final class RaftNode implements AutoCloseable {
         }
     }
 
-    /**
-     * Identity of a group: the same on all nodes of a cluster, different in every other cluster.
-     */
+    /** A group's Raft id: the same on all nodes of a cluster, and different in other clusters. */
     static RaftGroupId groupId(UUID clusterId, int group) {
         String name = "nextval/" + clusterId + "/" + group;
         return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
@@ -206,7 +204,7 @@ public final class RaftNode implements AutoCloseable {
         return RaftPeer.newBuilder().setId(id).setAddress(address.toString()).build();
     }
 
-    /** The member of a group; null if the number names none. */
+    /** This node's replica of a group; null if it has no group with this number. */
     public @Nullable GroupReplica replica(int group) {
         return group >= 0 && group < replicas.size() ? replicas.get(group) : null;
     }
@@ -226,14 +224,14 @@ public final class RaftNode implements AutoCloseable {
         return replica.division() != null;
     }
 
-    /** Creates a group in this node's storage, with all nodes as members. */
+    /** Creates a group in this node's storage, with all nodes as voters. */
     public void create(GroupReplica replica) throws IOException {
         add(replica, RaftGroup.valueOf(replica.groupId(), addresses.all()));
     }
 
     /**
-     * Creates a group in this node's storage, in which it is to learn until the group's leader says
-     * more. It never votes before that.
+     * Creates a group in this node's storage, with this node as a learner. The node does not vote
+     * until the group's leader promotes it.
      */
     public void createToLearn(GroupReplica replica) throws IOException {
         RaftPeer self =
@@ -241,7 +239,7 @@ public final class RaftNode implements AutoCloseable {
         add(replica, RaftGroup.valueOf(replica.groupId(), self));
     }
 
-    /** Creates the next group of a running cluster. This node learns in it unless it is a voter. */
+    /** Creates the next group of a running cluster. This node is a learner unless it is listed. */
     public void createAdded(UUID clusterId, int group, List<String> voters) throws IOException {
         GroupReplica replica = newReplica(clusterId, group);
         if (!exists(replica) && voters.contains(server.getId().toString())) {
@@ -279,7 +277,7 @@ public final class RaftNode implements AutoCloseable {
         changes.change(server.getDivision(replica.groupId()), before, after);
     }
 
-    /** Whether this node's disk has left an fsync unanswered for too long. Never blocks. */
+    /** Whether an fsync on this node's disk is overdue. Never blocks. */
     public boolean diskOverdue() {
         return PeerRpcType.disk(server).overdue();
     }
@@ -295,23 +293,23 @@ public final class RaftNode implements AutoCloseable {
      */
     public void testFollowersIfOverdue() {
         if (diskOverdue()) {
-            replicas.stream().filter(m -> m.leading() && !m.unapplied()).forEach(DiskCheck::write);
+            replicas.stream().filter(r -> r.leading() && !r.unapplied()).forEach(DiskCheck::write);
         }
     }
 
     /**
-     * Offers the leadership of a group to another member, if its disk works; returns whether it
-     * took it.
+     * Transfers the leadership of a group to another voter, if that voter passes a {@link
+     * DiskCheck}. Returns whether it has taken over.
      */
     public boolean transfer(GroupReplica replica, String target) {
         return transfers.transfer(server, replica, target);
     }
 
-    /** Asks a group to save its state now, so that its log can be purged though it grows slowly. */
+    /** Requests a snapshot of a group now, so that even a slowly growing log is purged. */
     public void snapshot(GroupReplica replica) {
         GroupStateMachine machine = replica.machine();
         if (machine != null) {
-            machine.orderSnapshot();
+            machine.requestSnapshot();
         }
         try {
             server.snapshotManagement(
@@ -322,7 +320,7 @@ public final class RaftNode implements AutoCloseable {
                             callIds.incrementAndGet(),
                             SNAPSHOT_TIMEOUT_MILLIS));
         } catch (IOException e) {
-            // It takes longer, or comes later; one that fails is an error of the state machine.
+            // The snapshot is slow or postponed. The state machine logs a failed one itself.
             LOG.info(
                     "group {}: the requested snapshot has not completed: {}",
                     replica.group(),
@@ -335,17 +333,17 @@ public final class RaftNode implements AutoCloseable {
         return PeerRpcType.wrongNodes(server);
     }
 
-    /** Number of a group that Ratis gave up, or -1 if all are well. */
+    /** The number of a group that Ratis has closed; -1 if all groups are healthy. */
     public int failedGroup() {
-        for (GroupReplica m : replicas()) {
-            if (!m.healthy()) {
-                return m.group();
+        for (GroupReplica replica : replicas()) {
+            if (!replica.healthy()) {
+                return replica.group();
             }
         }
         return -1;
     }
 
-    /** Talks to the Raft port of the peers, for what {@link PeerRequests} lists. */
+    /** Opens a client for the requests that {@link PeerRequests} lists. The caller closes it. */
     public PeerClient peerClient() {
         return new PeerClient(
                 replicas.isEmpty() ? RaftGroupId.randomId() : replicas.get(0).groupId(),
