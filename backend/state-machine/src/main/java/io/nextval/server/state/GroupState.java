@@ -54,20 +54,21 @@ import java.util.function.Supplier;
 
 /**
  * The replicated state of one group: a pure function of the entries that were applied to it. Used
- * by the one thread that applies the group's log, except where a method says that any thread may
- * call it. An exception from {@link #apply} means that the state is broken, and must stop the node.
+ * by the one thread that applies the group's log, except for the methods that are marked as
+ * thread-safe. An exception from {@link #apply} means that the state is broken, and must stop the
+ * node.
  *
- * <p>Exactly once: a ticket's first entry is executed and its answer kept until the client says
- * that it has it; every further entry with that ticket gets the same answer and changes nothing.
- * What could break this is forgetting an answer that is asked for again. An answer is forgotten
- * when its client settled the call (then the ticket is refused, NV003), or with its client, after
- * an idle time that is longer than any client retries (then the registration is unknown, and stays
- * so, see {@link SecretNumber}). In neither case is anything executed a second time.
+ * <p><b>Exactly once.</b> The first command with a request id is executed, and its answer is stored
+ * until the client acknowledges it. Every later command with that id gets the same answer and
+ * changes nothing. Forgetting an answer that is requested again could break this. An answer is
+ * forgotten in two cases. Either the client has acknowledged it; the request id is then refused
+ * with NV003. Or the client session has been idle for longer than any client retries; the session
+ * is then unknown for good, see {@link SecretNumber}. In neither case is a command executed twice.
  *
- * <p>{@link Answer.Busy} and {@link Answer.NeedsDate} are not kept: the same ticket is tried again,
- * and the first try that is not refused in this way is the one that counts. After {@link
- * Answer.Moved}, the client asks the slot's owner under another ticket. A group that takes part in
- * transfers keeps that answer, because the slot may arrive before a delayed copy of the request.
+ * <p>{@link Answer.Busy} and {@link Answer.NeedsDate} are not stored: the client retries with the
+ * same request id, and the first attempt that gets another answer counts. After {@link
+ * Answer.Moved}, the client asks the slot's owner with a new request id. A group that takes part in
+ * transfers stores that answer, because the slot may arrive before a delayed copy of the request.
  */
 public final class GroupState {
     /** The number of the catalog group. */
@@ -105,9 +106,9 @@ public final class GroupState {
     }
 
     /**
-     * The state that made the snapshot.
+     * Reads a state from its snapshot.
      *
-     * @throws io.nextval.server.state.snapshot.SnapshotFormatException if it is not a sound
+     * @throws io.nextval.server.state.snapshot.SnapshotFormatException if it is not a valid
      *     snapshot of a known version
      */
     public static GroupState restore(byte[] snapshot) {
@@ -115,7 +116,8 @@ public final class GroupState {
     }
 
     /**
-     * The same from a file that is too large for memory, as a buffer sees it; from 0 to its end.
+     * As {@link #restore(byte[])}, from index 0 to the limit of a buffer, such as a mapped file
+     * that is too large for the heap.
      */
     public static GroupState restore(ByteBuffer snapshot) {
         return SnapshotReader.read(snapshot);
@@ -132,7 +134,7 @@ public final class GroupState {
         return all.array();
     }
 
-    /** The same to be written later, on any thread, while the state goes on. */
+    /** Captures a snapshot that another thread can write later, while the state keeps changing. */
     public SnapshotWriter beginSnapshot() {
         return new SnapshotWriter(this);
     }
@@ -207,24 +209,24 @@ public final class GroupState {
         return answer;
     }
 
-    /** The group's number. Any thread. */
+    /** The group's number. Thread-safe. */
     public int group() {
         return group;
     }
 
-    /** Log time of the last applied entry; never goes back. Any thread. */
+    /** The log time of the last applied entry; it never decreases. Thread-safe. */
     public long logTimeMillis() {
         return logTimeMillis;
     }
 
-    /** How many entries were applied. Any thread. */
+    /** How many entries were applied. Thread-safe. */
     public long appliedEntries() {
         return appliedEntries;
     }
 
     /**
-     * How many numbers this object has handed out, answers that were given again not counted: a
-     * figure of this node, and no part of the replicated state. The applying thread only.
+     * How many numbers this object has issued, not counting repeated answers. It is a local metric,
+     * and not part of the replicated state. The applying thread only.
      */
     public long handedOut() {
         return applier.issued();
@@ -235,57 +237,57 @@ public final class GroupState {
         return new GroupSize(sequences.size(), clients.size(), clients.recordedAnswers());
     }
 
-    /** The group's memory budget and its use. Any thread. */
+    /** The group's memory budget and its use. Thread-safe. */
     public GroupMemory memory() {
         return memory;
     }
 
-    /** The catalog's nodes, by id; empty in other groups. Any thread. */
+    /** The catalog's nodes, by id; empty in other groups. Thread-safe. */
     public List<NodeRecord> nodes() {
         return catalog.nodes().records();
     }
 
-    /** The same with all that the catalog knows of them. Any thread. */
+    /** As {@link #nodes}, with the zone and the membership state of each. Thread-safe. */
     public List<KnownNode> knownNodes() {
         return catalog.nodes().list();
     }
 
-    /** How many members a sequencer group has if there are enough nodes. Any thread. */
+    /** How many voters a sequencer group has if there are enough nodes. Thread-safe. */
     public int replicas() {
         return Replicas.voters(catalog.nodes().replicas());
     }
 
-    /** The stored setting behind {@link #replicas}, a value of {@link Replicas}. Any thread. */
+    /** The stored setting for {@link #replicas}, a value of {@link Replicas}. Thread-safe. */
     public int replicasSetting() {
         return catalog.nodes().replicas();
     }
 
-    /** The hosts from which nodes are to join, as a superuser has announced. Any thread. */
+    /** The hosts that a superuser has announced for joining nodes. Thread-safe. */
     public List<String> expectedHosts() {
         return catalog.nodes().expected().list();
     }
 
-    /** Whether the node with this data directory was removed from the cluster. Any thread. */
+    /** Whether the node with this data directory was removed from the cluster. Thread-safe. */
     public boolean removed(UUID incarnation) {
         return catalog.nodes().removed(incarnation);
     }
 
-    /** The catalog's slot map, by slot; empty before there is one. Any thread. */
+    /** The catalog's slot map, by slot; empty before there is one. Thread-safe. */
     public List<SlotRun> slots() {
         return catalog.slots();
     }
 
-    /** The slots that this group owns, by slot; empty before it was given any. Any thread. */
+    /** The slots that this group owns, by slot; empty before it was given any. Thread-safe. */
     public List<SlotRun> ownedSlots() {
         return sequences.ownedRuns();
     }
 
-    /** The catalog's groups, slot moves and settings for them. Any thread. */
+    /** The catalog's groups, slot moves and settings for them. Thread-safe. */
     public PlacementInfo placement() {
         return catalog.placement();
     }
 
-    /** Whether this group was ever given or offered slots. Any thread. */
+    /** Whether this group was ever given or offered slots. Thread-safe. */
     public boolean hadSlots() {
         return sequences.adoptedAtEntry() != 0;
     }
@@ -304,7 +306,7 @@ public final class GroupState {
         return sequences.transfers().current();
     }
 
-    /** Weighs the slots for a move. The result looks at every sequence, on any thread. */
+    /** Estimates the heap bytes of each slot. The supplier scans all sequences, on any thread. */
     public Supplier<long[]> heapBytesBySlot() {
         var view = sequences.view();
         return () -> TransferWriter.heapBytesBySlot(view);
@@ -321,17 +323,17 @@ public final class GroupState {
                 : new TransferWriter(sequences, transfer, logTimeMillis);
     }
 
-    /** Whether the log had a command of a database's, so that all members can read them. */
+    /** Whether the log had a command of {@link Feature#DATABASES}, so all replicas read those. */
     public boolean knowsDatabases() {
         return !sequences.databases().isEmpty();
     }
 
-    /** Whether the log had a command that came with members that change. Any thread. */
+    /** Whether the log had a command of {@link Feature#MEMBERS}. Thread-safe. */
     public boolean knowsMembers() {
         return remembersDrops() || !catalog.nodes().plain();
     }
 
-    /** Whether the log had a task that creates several sequences. Any thread. */
+    /** Whether the log had a task that creates several sequences. Thread-safe. */
     public boolean knowsCreations() {
         return catalog.tasks().hadCreations();
     }
@@ -341,17 +343,17 @@ public final class GroupState {
         return sequences.keyOwners().dumped(part, logTimeMillis);
     }
 
-    /** How many keys have a number. Any thread. */
+    /** How many keys have a number. Thread-safe. */
     public int keyCount() {
         return keyCount;
     }
 
-    /** See {@link SequenceTable#stamped}. Any thread. */
+    /** See {@link SequenceTable#stamped}. Thread-safe. */
     public boolean stamped() {
         return sequences.stamped();
     }
 
-    /** Whether the log had a command that came with keys, so that all members can read them. */
+    /** Whether the log had a command of {@link Feature#KEYS}, so all replicas read those. */
     public boolean knowsKeys() {
         return sequences.knowsKeys();
     }
@@ -359,7 +361,7 @@ public final class GroupState {
     /**
      * Whether the log shows that every replica reads this feature: it has had a command of this
      * feature or of a newer one. This must stay true while a client may retry such a command: it
-     * would take a refusal for the answer to its first attempt. Any thread.
+     * would take a refusal for the answer to its first attempt. Thread-safe.
      */
     public boolean knows(Feature feature) {
         // Stamps and budgets came with release 0.2.0, and the budget needs no statement.
@@ -384,14 +386,15 @@ public final class GroupState {
         return knows(Feature.STAMPS) ? ClusterVersion.V0_2 : ClusterVersion.UNKNOWN;
     }
 
-    /** Whether the group remembers how far dropped sequences were. Any thread. */
+    /** Whether the group records the positions of dropped sequences. Thread-safe. */
     public boolean remembersDrops() {
         return sequences.droppedNumbers().remembers();
     }
 
     /**
-     * The sequences that passed 80, 90 or 99 % of their numbers by the latest entry, or were set
-     * beyond that; never those that cycle or have few. The applying thread only.
+     * The sequences that the latest entry took past 80, 90 or 99 % of their range, by a draw or by
+     * setting them. Sequences that cycle or have a small range are never listed. The applying
+     * thread only.
      */
     public List<SequenceInfo> nearEnds() {
         return sequences.exhaustionMarks().noted();
@@ -402,14 +405,16 @@ public final class GroupState {
         return SequenceListing.infos(sequences, logTimeMillis);
     }
 
-    /** The same, to be read on any thread. The applying thread only. */
+    /**
+     * As {@link #sequenceInfos}, as a list that other threads may read. The applying thread only.
+     */
     public SequenceList sequenceList() {
         return ListedSequences.of(sequences, logTimeMillis);
     }
 
     /**
-     * Puts a sequence further on, with all its keys, in a state that is taken out of its log to
-     * begin another one. Its accounts get the skipped range, with this reason.
+     * Moves a sequence forward and keeps its keys. This is for offline recovery, in which the state
+     * is detached from its log. Its accounts record the skipped range, with this reason.
      */
     public Answer moveOn(SequenceName name, long value, boolean called, String reason) {
         Sequence sequence = sequences.find(name);
@@ -463,44 +468,45 @@ public final class GroupState {
     }
 
     /**
-     * The name in the schema that is nearest to this one: the same in other case, or one at most
-     * two edits away, one for a name of three or four letters; null if there is none, as for every
-     * shorter name, or if the group has too many sequences to look. The applying thread only.
+     * The name in the schema that is most similar to this one; null if there is none. A name is
+     * similar if it differs only in case, or by at most two edits, or by one edit for a name of
+     * three or four letters. A shorter name, or a group with too many sequences to scan, gets no
+     * search by edits. The applying thread only.
      */
     public @Nullable String nearestName(String schema, String name) {
         return SequenceListing.nearestName(sequences, schema, name);
     }
 
     /**
-     * The catalog's schemas, by name, public among them; that one only in other groups. Any thread.
+     * The catalog's schemas by name, including public. Other groups have only public. Thread-safe.
      */
     public List<SchemaInfo> schemas() {
         return catalog.schemas().list();
     }
 
-    /** The catalog's users, by name; empty in other groups. Any thread. */
+    /** The catalog's users, by name; empty in other groups. Thread-safe. */
     public List<UserInfo> users() {
         return catalog.users().list();
     }
 
-    /** The user with this id, null if there is none or this is not the catalog. Any thread. */
+    /** The user with this id, null if there is none or this is not the catalog. Thread-safe. */
     public @Nullable UserInfo user(long id) {
         return catalog.users().byId(id);
     }
 
-    /** The user of this name, null if there is none or this is not the catalog. Any thread. */
+    /** The user of this name, null if there is none or this is not the catalog. Thread-safe. */
     public @Nullable UserInfo user(String name) {
         return catalog.users().byName(name);
     }
 
-    /** The task whose turn it is, null if there is none or this is not the catalog. Any thread. */
+    /** The task that is running; null if there is none or this is not the catalog. Thread-safe. */
     public @Nullable TaskInfo currentTask() {
         return catalog.tasks().current();
     }
 
     /**
-     * What the client of a task is told; null while the task is open. A refusal if there is no such
-     * task, or if it was done so long ago that its client cannot ask any more. The applying thread
+     * The answer for the client of a task; null while the task is open. It is a refusal if the task
+     * does not exist, or ended so long ago that its client no longer retries. The applying thread
      * only.
      */
     public @Nullable Answer taskOutcome(long taskId) {
@@ -536,12 +542,12 @@ public final class GroupState {
         return sequences.damage().enforced();
     }
 
-    /** Whether the log should get a check of the sequences. Any thread. */
+    /** Whether the log should get a check of the sequences. Thread-safe. */
     public boolean wantsCheck() {
         return sequences.damage().wantsCheck();
     }
 
-    /** How many sequences are damaged. Any thread. */
+    /** How many sequences are damaged. Thread-safe. */
     public int damagedCount() {
         return sequences.damage().count();
     }

@@ -25,15 +25,16 @@ import java.util.zip.CRC32C;
  * <ol>
  *   <li>The source freezes the slots or the sequence, and answers BUSY for them. No timer lifts the
  *       freeze.
- *   <li>The target reserves room, and logs the exported state in chunks. It does not serve it yet.
+ *   <li>The target reserves memory, and logs the exported state in chunks. It does not serve it
+ *       yet.
  *   <li>The catalog commits or aborts, once. A commit changes the slot map.
  *   <li>After a commit the target installs the state, and then the source deletes it. After an
  *       abort the source resumes, and the target discards its copy.
  * </ol>
  *
- * <p>So at most one group serves a slot at any time. The protocol keeps nothing itself: every step
- * is idempotent and names its task, so a coordinator may fail at any point, and two may run at
- * once. Recorded answers stay in the source, which goes on answering retries.
+ * <p>So at most one group serves a slot at any time. The protocol has no state of its own: every
+ * step is idempotent and names its task, so a coordinator may fail at any point, and two may run at
+ * once. Recorded answers stay in the source, which keeps answering retries.
  */
 public final class TransferProtocol<E extends Exception> {
     /** The groups, as a coordinator reaches them. An exception leaves the outcome unknown. */
@@ -51,7 +52,7 @@ public final class TransferProtocol<E extends Exception> {
     private final int target;
 
     /**
-     * @param task one whose task is a {@link Task.Transfer}
+     * @param task must hold a {@link Task.Transfer}
      */
     public TransferProtocol(Groups<E> groups, TaskInfo task, List<SlotRun> slots) {
         this.groups = groups;

@@ -21,7 +21,7 @@ import io.nextval.wire.codec.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The catalog of a snapshot, see {@link SnapshotFormat}. Stateless. */
+/** Reads and writes the catalog section of a snapshot, see {@link SnapshotFormat}. Stateless. */
 public final class CatalogCodec {
     private CatalogCodec() {}
 

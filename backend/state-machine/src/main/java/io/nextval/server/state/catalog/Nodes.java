@@ -21,21 +21,21 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The nodes of the cluster, those that were removed from it, the hosts from which others are to
- * join, and how many members its groups have. Changed by the applying thread only; the public
- * accessors are for any thread.
+ * The catalog's record of the membership: the nodes, the removed nodes, the hosts from which nodes
+ * may join, and the replication factor. Changed by the applying thread only; the public accessors
+ * are thread-safe.
  *
- * <p>A node is known by its id and by its data directory, whose identity is the incarnation.
- * Another directory under the same id is another node, and a directory that was removed never comes
- * back: its log and its votes are those of a cluster that went on without it.
+ * <p>A node is identified by its id and by the incarnation of its data directory. Another directory
+ * with the same id is another node. A removed directory can never return, because the cluster has
+ * continued without its log and its votes.
  */
 public final class Nodes {
     private final TreeMap<String, KnownNode> byId = new TreeMap<>();
 
-    /** The latest start of each node that told of one, by id. */
+    /** The random id of the latest start that each node has reported, by node id. */
     private final Map<String, UUID> starts = new HashMap<>();
 
-    /** Ids of removed nodes by incarnation, the one that was removed first at the start. */
+    /** The ids of the removed nodes by incarnation, in the order of their removal. */
     private final LinkedHashMap<UUID, String> removed = new LinkedHashMap<>();
 
     private final ExpectedHosts expected = new ExpectedHosts();
@@ -47,7 +47,7 @@ public final class Nodes {
     /** A value of {@link Replicas}. */
     private volatile int replicas = Replicas.UNSET;
 
-    /** Takes in one of the cluster's first nodes, or the new addresses of any. */
+    /** Registers an initial node of the cluster, or updates the addresses of any node. */
     public Answer record(NodeRecord node) {
         KnownNode known = byId.get(node.id());
         Answer refusal = refusal(node.id(), node.incarnation(), known);
@@ -58,7 +58,7 @@ public final class Nodes {
         return refusal == null ? Answers.DONE : refusal;
     }
 
-    /** Takes in a node that joined the cluster, or its new addresses and zone. */
+    /** Registers a joining node, or updates a node's addresses and zone. */
     public Answer admit(NodeRecord node, String zone) {
         KnownNode known = byId.get(node.id());
         Answer refusal = refusal(node.id(), node.incarnation(), known);
@@ -72,7 +72,7 @@ public final class Nodes {
         return refusal == null ? Answers.DONE : refusal;
     }
 
-    /** Why this data directory cannot be that of the node; null if it can. */
+    /** Why the node cannot use this data directory; null if it can. */
     private @Nullable Answer refusal(String id, UUID incarnation, @Nullable KnownNode known) {
         if (removed.containsKey(incarnation)) {
             return NodeRefusals.removed(id);
@@ -125,7 +125,7 @@ public final class Nodes {
         return Answers.DONE;
     }
 
-    /** Changes nothing if the id has another data directory meanwhile. */
+    /** Completes a removal. Changes nothing if the id now has another incarnation. */
     public Answer forget(String id, UUID incarnation) {
         KnownNode known = byId.get(id);
         if (known == null || !known.record().incarnation().equals(incarnation)) {
@@ -139,7 +139,7 @@ public final class Nodes {
         return Answers.DONE;
     }
 
-    /** Whether nothing is known but the nodes' records, as before members could change. */
+    /** Whether this holds only the nodes' records, which is all that release a1944e3 stores. */
     public boolean plain() {
         return replicas == Replicas.UNSET
                 && removed.isEmpty()
@@ -173,7 +173,7 @@ public final class Nodes {
         replicas = number;
     }
 
-    /** Puts a node into its place. */
+    /** Adds or replaces a node. */
     void put(KnownNode node) {
         byId.put(node.record().id(), node);
         publish();
@@ -184,7 +184,7 @@ public final class Nodes {
         records = list.stream().map(KnownNode::record).toList();
     }
 
-    /** Remembers a removed node behind the others; {@link #publishRemoved} makes it seen. */
+    /** Appends a removed node. Other threads see it after {@link #publishRemoved}. */
     void putRemoved(UUID incarnation, String id) {
         removed.put(incarnation, id);
         if (removed.size() > StateLimits.REMOVED_NODES_MAX) {
@@ -196,27 +196,27 @@ public final class Nodes {
         removedDirectories = Set.copyOf(removed.keySet());
     }
 
-    /** The latest start of each node that told of one, by id. */
+    /** The random id of the latest start that each node has reported, by node id. */
     Map<String, UUID> starts() {
         return starts;
     }
 
-    /** Ids of removed nodes by incarnation, in the order of their removal. */
+    /** The ids of the removed nodes by incarnation, in the order of their removal. */
     Map<UUID, String> removed() {
         return removed;
     }
 
-    /** From where nodes are to join. */
+    /** The hosts from which nodes may join. */
     public ExpectedHosts expected() {
         return expected;
     }
 
-    /** By id. */
+    /** The nodes, sorted by id. */
     public List<KnownNode> list() {
         return list;
     }
 
-    /** By id. */
+    /** The nodes' records, sorted by id. */
     public List<NodeRecord> records() {
         return records;
     }

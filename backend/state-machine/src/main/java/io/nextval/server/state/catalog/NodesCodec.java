@@ -10,7 +10,10 @@ import io.nextval.wire.codec.ByteWriter;
 
 import java.util.UUID;
 
-/** What a snapshot says of nodes beside their records, see {@link SnapshotFormat}. Stateless. */
+/**
+ * Reads and writes the membership section of a snapshot, which has all data about nodes except
+ * their records; see {@link SnapshotFormat}. Stateless.
+ */
 final class NodesCodec {
     private NodesCodec() {}
 
@@ -37,7 +40,7 @@ final class NodesCodec {
         nodes.expected().list().forEach(out::writeText);
     }
 
-    /** Reads it for the nodes whose records were read. */
+    /** Reads the section. The nodes' records must have been read before. */
     static void read(ByteReader in, Nodes nodes) {
         int replicas = (int) in.readUpTo(Integer.MAX_VALUE, "replicas");
         in.require(Replicas.isValid(replicas), replicas + " replicas,");

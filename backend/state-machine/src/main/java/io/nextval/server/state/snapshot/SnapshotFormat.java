@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * What {@link SnapshotWriter} and {@link SnapshotReader} agree on.
+ * The snapshot format, which {@link SnapshotWriter} writes and {@link SnapshotReader} reads.
  *
  * <pre>
  * snapshot  := "NXVS" | version u8 = 5 to 11 | group | log time | applied entries
@@ -14,28 +14,28 @@ import java.util.zip.CRC32C;
  *            | did the log have a command about transfers, from version 11 on
  *            | catalog | sequences | locks | clients | transfers, from version 10 on
  *            | keys, from version 8 on
- *            | CRC-32C of all before (4 bytes, big-endian)
- * budget    := smallest heap | bytes for data | bytes beside it | ceiling, see MemoryBudget
+ *            | CRC-32C of all preceding bytes (4 bytes, big-endian)
+ * budget    := smallest heap | data bytes | side bytes | ceiling, see MemoryBudget
  *            | did the log have an entry with the wall-clock time
  * catalog   := n, node by id… | n, (first slot, last slot, group) by slot… | schemas | users
- *            | tasks | members, from version 7 on | placement, from version 10 on
+ *            | tasks | membership, from version 7 on | placement, from version 10 on
  * placement := groups | wanted groups | are they fixed | leader zone | committed transfers
  *            | for each group: n, first voter…
  *            | n, (task id, move, sequences, wall-clock time, refusal) by id…
- * members   := voters per group, see Replicas
- *            | node: joined, zone, leaving, starts, the latest if any; by id…
- *            | n, (incarnation, id) of those that were removed, in that order…
- *            | n, host from which a node is to join, in the order of their announcement…
+ * membership := voters per group, see Replicas
+ *            | node: joined, zone, leaving, starts, id of the latest start if any; by id…
+ *            | n, (incarnation, id) of the removed nodes, in the order of their removal…
+ *            | n, host from which a node may join, in the order of their announcement…
  * schemas   := last schema id | n, (name, id, access) by name… without public | access to public
  *            | dropped blocks, each with the schema
  * users     := last user id | n, (name, id, superuser, has a verifier, verifier,
  *              is in pg_monitor, from version 9 on) by name…
- * access    := owner, 0 = nobody | n, (user, 0 = everybody, privileges) by user…
+ * access    := owner, 0 = none | n, (user, 0 = PUBLIC, privileges) by user…
  * tasks     := last task id | 0 u8
- *            | n, (id, task, who must own what it is about, 0 = nobody, is the ticket settled)
- *              by id… of the open ones
+ *            | n, (id, task, required owner of its objects, 0 = none, is the request acknowledged)
+ *              by id… of the open tasks
  *            | if there are any, of the first: n, (schema id, schema)…, state, answer if decided
- *            | n, (id, answer, log time of its end) by id… of those that are done
+ *            | n, (id, answer, log time of its end) by id… of the completed tasks
  * sequences := entry that gave the first slots, 0 = none | n, (first slot, last slot) by slot…
  *            | n, (slot, counter) by slot… | n, sequence by id…
  *            | dropped blocks, each with the schema and the name
@@ -44,24 +44,25 @@ import java.util.zip.CRC32C;
  *            | n, (schema, name, n, (label, last seen)…)… by last seen
  * dropped numbers := are they remembered
  *            | n, (schema, name, last value, increment, log time of the drop) by that time…
- * dropped blocks := end of those of all names, 0 = none | n, (of what, end in log time) by name…
+ * dropped blocks := end that applies to all names, 0 = none
+ *            | n, (name, end in log time) by name…
  * sequence  := id | schema | name | definition | last value | is called | epoch
  *            | has a comment, comment | access | end of blocks in log time, 0 = never
- *            | recent draws, from version 7 on | number of the history of its keys, from version 8 on
+ *            | recent draws, from version 7 on | history number of its keys, from version 8 on
  *            | has a quota, and if so that of keys and of accounts, from version 9 on
  *            | counters if its definition has them, or else accounts if it has those
  *            | n, (counter key or -1, rule, number reached) of its violations by key…, from version 11 on
  * counters  := first open date | values that a new counter skips | quota
  *            | n, (series, first day of the period, last value, is called, has accounts, accounts)
  *              by key, see CounterKeys, and then by series…
- * accounts  := is one forgotten, and if so the last such number
+ * accounts  := were any forgotten, and if so the last forgotten number
  *            | n, name of a user of restored accounts…, from version 9 on | n, (n, bytes of a page)…, see
  *              PackedAccounts, by number as they were drawn
  * recent draws := are there any, and if so full hours of log time since the last one, numbers drawn
  *              in that hour, in the hour before, in the same day before that hour, in the day before
  * locks     := finished task | task with locks, 0 = none | n, (schema, name) by name…
  *            | n, (schema id, schema) by schema…
- *            | are they of a grant, and if so who must own the sequences, 0 = nobody, and the grant
+ *            | are they for a grant, and if so the required owner, 0 = none, and the grant
  *            | n, (first, last) dropped schema id…
  * clients   := how many were registered | n, client by last seen…
  * client    := registration | hash and user, see SecretNumber
@@ -76,11 +77,11 @@ import java.util.zip.CRC32C;
  *            | if any key has a tag: n, (id, tag (8 bytes), history, 0 (4 bytes)) by id…
  * </pre>
  *
- * A state is written as the oldest version that can hold it, so that nodes can read it that know no
- * more. Versions before 5 are refused.
+ * A state is written in the oldest version that can hold it, so that older nodes can read it.
+ * Versions before 5 are refused.
  *
- * <p>Numbers are LEB128, those of values and groups zigzag. There is one order and one form for
- * everything, so that equal states have equal bytes.
+ * <p>Numbers are LEB128; sequence values and group numbers are zigzag-encoded first. The encoding
+ * is canonical, so equal states have equal bytes.
  */
 public final class SnapshotFormat {
     /** "NXVS". */
@@ -88,25 +89,27 @@ public final class SnapshotFormat {
 
     static final int OLDEST_VERSION = 5;
 
-    /** The first that has databases. */
+    /** The first version with databases. */
     public static final int WITH_DATABASES = 6;
 
-    /** The first that has members, dropped numbers and recent draws. */
+    /** The first version with membership changes, dropped numbers and recent draws. */
     public static final int WITH_MEMBERS = 7;
 
-    /** The first that has keys, and options of sequences that came with them. */
+    /** The first version with idempotency keys, and the sequence options for them. */
     public static final int WITH_KEYS = 8;
 
     /**
-     * The first that has a memory budget, quotas, counters, and accounts with dates and skipped
+     * The first version with a memory budget, quotas, counters, and accounts with dates and skipped
      * ranges.
      */
     public static final int WITH_BUDGET = 9;
 
-    /** The first that has added groups, slot moves and renames. */
+    /** The first version with added groups, slot moves and renames. */
     public static final int WITH_TRANSFERS = 10;
 
-    /** The first of a group whose log has a cluster version, and that enforces the invariants. */
+    /**
+     * The version of a group that has a cluster version in its log, and enforces the invariants.
+     */
     public static final int WITH_INVARIANTS = 11;
 
     static final int VERSION = WITH_INVARIANTS;

@@ -13,10 +13,10 @@ import io.nextval.wire.codec.ByteReader;
 import java.nio.ByteBuffer;
 
 /**
- * A group's state from bytes, see {@link SnapshotFormat}. The checksum tells what a disk or a
- * network broke; the checks behind it tell what a wrong writer wrote. Whatever is not exactly as
- * the writer of its version would have written it is refused with {@link SnapshotFormatException}.
- * A sequence that breaks an invariant is read, see {@link
+ * Reads a group's state from a snapshot, see {@link SnapshotFormat}. Stateless. The checksum
+ * detects corruption by a disk or the network, and the checks after it detect a faulty writer. Any
+ * input that the writer of its version would not have produced is rejected with {@link
+ * SnapshotFormatException}. A sequence that breaks an invariant is still read, see {@link
  * io.nextval.server.state.sequences.Damage}.
  */
 public final class SnapshotReader {

@@ -18,16 +18,17 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A group's state into bytes, see {@link SnapshotFormat}: as it was when this was made, on whatever
- * thread and however much later it is written. Made by the applying thread, which turns all but the
- * sequences into bytes; of those there may be a million, and they are only looked at here.
+ * Writes a snapshot of a group's state, see {@link SnapshotFormat}. The applying thread creates the
+ * writer. Any thread may write it later, and gets the state as of its creation. The constructor
+ * encodes the small parts at once. Of the sequences, which may number a million, and of the keys it
+ * takes only a view.
  */
 public final class SnapshotWriter {
     private static final int PIECE_BYTES = 65_536;
 
-    /** Takes the bytes piece by piece. */
+    /** Receives the snapshot piece by piece. */
     public interface Sink<E extends Exception> {
-        /** The first {@code length} bytes, which are valid during the call only. */
+        /** Writes the first {@code length} bytes, which are valid during the call only. */
         void write(byte[] bytes, int length) throws E;
     }
 
@@ -35,7 +36,7 @@ public final class SnapshotWriter {
     private final long logTimeMillis;
     private final ByteWriter before;
     private final PagedTable.View<Sequence> sequences;
-    private final ByteWriter behind;
+    private final ByteWriter after;
     private final List<byte[]> chunks;
     private final ByteWriter beforeKeys = writer(64);
     private final KeyTable.View keys;
@@ -66,13 +67,13 @@ public final class SnapshotWriter {
         SequenceTableCodec.writeBefore(before, table);
         sequences = table.view();
         ClientTable clients = state.clients();
-        behind = writer(SequenceTableCodec.guessBehind(table) + ClientTableCodec.guess(clients));
-        SequenceTableCodec.writeBehind(behind, version, table);
-        LocksCodec.write(behind, state.locks());
-        ClientTableCodec.write(behind, clients);
+        after = writer(SequenceTableCodec.guessBehind(table) + ClientTableCodec.guess(clients));
+        SequenceTableCodec.writeBehind(after, version, table);
+        LocksCodec.write(after, state.locks());
+        ClientTableCodec.write(after, clients);
         chunks =
                 version >= SnapshotFormat.WITH_TRANSFERS
-                        ? table.transfers().write(behind)
+                        ? table.transfers().write(after)
                         : List.of();
         if (version >= SnapshotFormat.WITH_KEYS) {
             KeysCodec.writeBefore(beforeKeys, table.keys());
@@ -85,7 +86,7 @@ public final class SnapshotWriter {
         return new ByteWriter((int) Math.min(bytes, 1 << 30), SnapshotFormatException::new);
     }
 
-    /** Writes the snapshot; returns how many bytes it has. */
+    /** Writes the snapshot; returns its size in bytes. */
     public <E extends Exception> long writeTo(Sink<E> out) throws E {
         try {
             return writeAll(out);
@@ -101,7 +102,7 @@ public final class SnapshotWriter {
         ByteWriter piece = writer(PIECE_BYTES + PIECE_BYTES / 8);
         bytes += writeSequences(piece, checksum, out);
         bytes += write(piece, checksum, out);
-        bytes += write(behind, checksum, out);
+        bytes += write(after, checksum, out);
         piece.clear();
         for (byte[] chunk : chunks) {
             piece.writeUnsigned(chunk.length);
@@ -149,7 +150,7 @@ public final class SnapshotWriter {
         return bytes[0];
     }
 
-    /** Passes a piece on when it is long enough. */
+    /** Writes and clears a piece if it is full. */
     private static <E extends Exception> int writeFull(
             ByteWriter piece, CRC32C checksum, Sink<E> out) throws E {
         if (piece.size() < PIECE_BYTES) {

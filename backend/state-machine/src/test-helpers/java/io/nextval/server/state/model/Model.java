@@ -129,7 +129,7 @@ public final class Model {
     }
 
     /**
-     * Follows a command on a sequence.
+     * Updates the model with a command on a sequence.
      *
      * @param hadAccounts whether the sequence itself had its first account before the command
      */

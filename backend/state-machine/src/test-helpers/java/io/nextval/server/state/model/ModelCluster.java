@@ -236,7 +236,9 @@ public final class ModelCluster implements TransferProtocol.Groups<RuntimeExcept
         return decided.commit();
     }
 
-    /** A target that has no room waits for a larger share of the budget, which never comes here. */
+    /**
+     * A target that lacks memory waits for a larger share of the budget, which never grows here.
+     */
     private Command prepareTransfer(TaskInfo task) {
         var protocol = new TransferProtocol<>(this, task, groups[0].slots());
         DecideTaskCommand decide = protocol.prepare(calls, CHUNK_BYTES);

@@ -19,15 +19,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the manual says of one sequence, in exact arithmetic and plain maps. It knows the positions,
- * the keys and the accounts of single numbers; it takes the definition as the cluster has it.
+ * A model of one sequence according to the manual, in exact arithmetic and plain maps. It knows the
+ * positions, the keys and the accounts of single numbers; it takes the definition as the cluster
+ * has it.
  */
 final class ModelSequence {
 
     /** A counter; the sequence itself has no series and no period. */
     record CounterId(String series, int period) {}
 
-    /** A position, and what became of the numbers before it. */
+    /** A position, and the state of the numbers before it. */
     static final class Track {
         long last;
         boolean called;

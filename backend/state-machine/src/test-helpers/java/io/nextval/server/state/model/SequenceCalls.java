@@ -99,7 +99,7 @@ final class SequenceCalls {
                 : command;
     }
 
-    /** Prefers a counter that exists, so that commands meet. */
+    /** Prefers a counter that exists, so that commands hit the same counter. */
     private void select(SequenceInfo info) {
         Numbering numbering = info.definition().numbering();
         List<CounterInfo> counters = info.counters() == null ? List.of() : cluster.counters(name);
@@ -243,7 +243,7 @@ final class SequenceCalls {
         return choose.near(d, position);
     }
 
-    /** Mostly a number that was drawn lately. */
+    /** Usually a number that was drawn recently. */
     private long behind(SequenceDefinition d) {
         long number = choose.oneIn(5) ? near(d) : position - d.increment() * random.nextInt(3);
         return d.numbering().format().isEmpty() ? number : Math.max(0, number);
