@@ -16,7 +16,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What a node holds before it takes part in its groups. */
+/** The port and the directory that a node holds before it joins its groups. */
 @Timeout(60)
 class NodeGroupsTest {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
@@ -24,7 +24,7 @@ class NodeGroupsTest {
     @TempDir Path directory;
 
     @Test
-    void nobodyCanTakeTheRaftPortBeforeTheNodeJoins() throws IOException {
+    void holdsTheRaftPortBeforeTheNodeJoins() throws IOException {
         HostPort address;
         try (NodeGroups groups = groups("a", ANY)) {
             address = groups.raftAddress();
@@ -34,7 +34,7 @@ class NodeGroupsTest {
     }
 
     @Test
-    void aPortThatIsTakenIsRefusedAndTheDirectoryStaysFree() throws IOException {
+    void refusesAPortInUseAndReleasesTheDirectory() throws IOException {
         try (NodeGroups holder = groups("a", ANY)) {
             assertThatThrownBy(() -> groups("b", holder.raftAddress()))
                     .isInstanceOf(StartupException.class)

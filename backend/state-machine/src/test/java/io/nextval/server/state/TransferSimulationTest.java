@@ -102,7 +102,7 @@ class TransferSimulationTest {
                 new Target("public", from), new Target("public", to), 0, false, false);
     }
 
-    /** Sequences s0… are never dropped; t0… come and go. */
+    /** Sequences s0… are never dropped; t0… are created and dropped. */
     private void start(long seed) {
         world = new TransferWorld(seed);
         clients.clear();
@@ -141,8 +141,8 @@ class TransferSimulationTest {
         int n = random.nextInt(12);
         CounterChoice counter = new CounterChoice("x" + n % 2, DAY + n % 3);
         SequenceInfo known = world.groups[world.owner(name)].sequenceInfo("public", name);
-        boolean comesAndGoes = name.startsWith("t");
-        return switch (random.nextInt(comesAndGoes ? 14 : 10)) {
+        boolean mayBeDropped = name.startsWith("t");
+        return switch (random.nextInt(mayBeDropped ? 14 : 10)) {
             case 0 ->
                     ticket ->
                             new NextCommand(
@@ -380,7 +380,7 @@ class TransferSimulationTest {
     }
 
     @Test
-    void aTargetTakesHalfOfItsRoomAtATimeUntilItsShareHasGrown() {
+    void aTargetReservesHalfOfItsFreeMemoryAtATimeUntilItsShareHasGrown() {
         start(1);
         world.meanwhile = () -> {};
         world.apply(3, new SetBudgetCommand(1 << 30, 2_000, 1 << 20, 1 << 20));

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class SequencerGroupsTest {
     @Test
-    void aClusterHasOneForEachNodeAndAtLeastThree() {
+    void aClusterHasOneGroupPerNodeAndAtLeastThree() {
         assertThat(SequencerGroups.of(2)).isEqualTo(3);
         assertThat(SequencerGroups.of(3)).isEqualTo(3);
         assertThat(SequencerGroups.of(5)).isEqualTo(5);
     }
 
     @Test
-    void nodesThatShareFewProcessorsHaveFewer() {
+    void nodesThatShareFewProcessorsHaveFewerGroups() {
         assertThat(SequencerGroups.optionsOnOneMachine(3, 1))
                 .containsExactly("-Dnextval.raft.groups=1");
         assertThat(SequencerGroups.optionsOnOneMachine(3, 2))

@@ -44,7 +44,7 @@ class ComparisonTest {
     }
 
     @Test
-    void twoLeadersInOneTermAreReportedForGood() {
+    void twoLeadersInOneTermStayReported() {
         assertThat(round(saw("n1", 4, "n1"), saw("n2", 5, "n2"), saw("n3", 5, "n2"))).isEmpty();
         assertThat(round(saw("n1", 4, "n1"), saw("n2", 5, "n2"), saw("n3", 5, "n3~x")))
                 .containsExactly("group 1 had more than one leader in term 5: n2, n3");

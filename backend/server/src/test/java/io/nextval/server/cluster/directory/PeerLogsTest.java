@@ -38,7 +38,7 @@ class PeerLogsTest {
     }
 
     @Test
-    void forgetsWhatItKnewOfAnotherCluster() {
+    void ignoresTheFileOfAnotherCluster() {
         PeerLogs before = new PeerLogs(file(), CLUSTER);
         before.learn("n2", 0, new LogEnd(3, 40));
         before.save();
@@ -46,9 +46,9 @@ class PeerLogsTest {
         assertThat(new PeerLogs(file(), new UUID(3, 4)).textOf("n2")).isEmpty();
     }
 
-    /** A loss of power may leave a part of the file: it must not say more than there was. */
+    /** A power loss may truncate the file, which must then not overstate the end of a log. */
     @Test
-    void neverRemembersMoreOfAFileThatWasCutOff() throws IOException {
+    void aTruncatedFileNeverOverstatesALog() throws IOException {
         PeerLogs before = new PeerLogs(file(), CLUSTER);
         before.learn("n2", 0, new LogEnd(31, 4_000));
         before.save();

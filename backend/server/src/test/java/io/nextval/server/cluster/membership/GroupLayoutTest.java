@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 
-/** Where the groups' members are, and that each way there is one of small and safe steps. */
+/** Which nodes vote in each group, and that a group reaches its layout in safe steps. */
 class GroupLayoutTest {
     private static final int GROUPS = 3;
     private static final int REPLICAS = 3;
@@ -30,32 +30,32 @@ class GroupLayoutTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4, 5, 6, 7, 9})
-    void spreadsTheMembersAndTheLeadsEvenly(int size) {
-        Map<String, Integer> seats = new HashMap<>();
+    void spreadsVotersAndLeadersEvenly(int size) {
+        Map<String, Integer> votes = new HashMap<>();
         Set<String> leaders = new HashSet<>();
         List<KnownNode> nodes = nodes(size);
-        nodes.forEach(node -> seats.put(node.record().id(), 0));
+        nodes.forEach(node -> votes.put(node.record().id(), 0));
         for (int group = 1; group <= GROUPS; group++) {
-            List<String> members = GroupLayout.voters(group, GROUPS, nodes, REPLICAS);
-            assertThat(members).hasSize(REPLICAS).doesNotHaveDuplicates();
-            members.forEach(member -> seats.merge(member, 1, Integer::sum));
-            leaders.add(members.get(0));
+            List<String> voters = GroupLayout.voters(group, GROUPS, nodes, REPLICAS);
+            assertThat(voters).hasSize(REPLICAS).doesNotHaveDuplicates();
+            voters.forEach(voter -> votes.merge(voter, 1, Integer::sum));
+            leaders.add(voters.get(0));
         }
 
         assertThat(leaders).hasSize(GROUPS);
-        assertThat(Collections.max(seats.values()) - Collections.min(seats.values()))
-                .as("%s", seats)
+        assertThat(Collections.max(votes.values()) - Collections.min(votes.values()))
+                .as("%s", votes)
                 .isLessThanOrEqualTo(1);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 3", "4, 3", "5, 5", "9, 5"})
-    void theCatalogHasAnOddNumberOfMembersAndAtMostFive(int size, int members) {
-        assertThat(GroupLayout.voters(0, GROUPS, nodes(size), REPLICAS)).hasSize(members);
+    void theCatalogHasAnOddNumberOfVotersAndAtMostFive(int size, int voters) {
+        assertThat(GroupLayout.voters(0, GROUPS, nodes(size), REPLICAS)).hasSize(voters);
     }
 
     @Test
-    void noTwoMembersOfAGroupAreInOneZoneIfThereAreEnough() {
+    void votersAreInDifferentZonesIfThereAreEnoughZones() {
         List<KnownNode> nodes = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             nodes.add(node("n" + i, "zone" + i / 2));
@@ -68,7 +68,7 @@ class GroupLayoutTest {
     }
 
     @Test
-    void theSecondNodeLearnsAndGetsItsVoteTogetherWithTheThird() {
+    void theSecondNodeIsALearnerUntilTheThirdJoins() {
         GroupPeers one = new GroupPeers(List.of("n0"), List.of(), true);
 
         GroupPeers two = settle(1, one, nodes(2), "n0", Set.of());
@@ -79,7 +79,7 @@ class GroupLayoutTest {
     }
 
     @Test
-    void theTwoThatRemainOfThreeKeepTheirVotes() {
+    void bothRemainingVotersKeepTheirVotesAfterARemoval() {
         GroupPeers three = new GroupPeers(List.of("n0", "n1", "n2"), List.of(), true);
 
         GroupPeers two = settle(1, three, nodes(2), "n1", Set.of("n2"));
@@ -88,7 +88,7 @@ class GroupLayoutTest {
     }
 
     @Test
-    void aNodeThatIsNotThereGetsNoVote() {
+    void doesNotPromoteANodeThatIsDown() {
         GroupPeers three = new GroupPeers(List.of("n0", "n1", "n2"), List.of(), true);
         List<KnownNode> nodes = nodes(5);
 
@@ -114,10 +114,10 @@ class GroupLayoutTest {
 
     /**
      * Clusters grow and shrink at random, also while earlier changes are under way and nodes are
-     * down. Each step is one that Raft can do safely, and the groups end up where they should be.
+     * down. Each step must be safe for Raft, and each group must reach its layout.
      */
     @Test
-    void eachWayIsOneOfSafeStepsToTheWantedMembers() {
+    void reachesTheWantedVotersInSafeSteps() {
         for (int seed = 0; seed < 500; seed++) {
             Random random = new Random(seed);
             int group = random.nextInt(GROUPS + 1);
@@ -147,7 +147,7 @@ class GroupLayoutTest {
 
             List<String> wanted = GroupLayout.voters(group, GROUPS, nodes, REPLICAS);
             List<String> all = nodes.stream().map(node -> node.record().id()).toList();
-            if (wanted.size() == 1) { // it does not matter which, and two of three may remain
+            if (wanted.size() == 1) { // any node may vote, and two of three may remain
                 assertThat(now.voters()).as("seed %s", seed).hasSizeBetween(1, nodes.size());
                 assertThat(all).as("seed %s", seed).containsAll(now.voters());
             } else {

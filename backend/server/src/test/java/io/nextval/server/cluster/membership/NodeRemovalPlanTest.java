@@ -23,17 +23,17 @@ import java.util.stream.IntStream;
 
 /**
  * Clusters of {@code n1}, {@code n2} and so on, of which {@code n1} was the first and all others
- * joined. They have the catalog and one group, each led by its first member.
+ * joined. They have the catalog and one group, each led by its first voter.
  */
 @Timeout(30)
 class NodeRemovalPlanTest {
-    private static final List<String> NOBODY = List.of();
+    private static final List<String> NONE = List.of();
 
     @Test
-    void oneOfThreeLeavesTwo() {
-        Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n3 n2 n1"), NOBODY);
+    void removingOneOfThreeNodesLeavesTwoVoters() {
+        Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n3 n2 n1"), NONE);
 
-        assertThat(told("n3", cluster))
+        assertThat(planText("n3", cluster))
                 .isEqualTo(
                         """
                         Node n3 leaves:
@@ -44,10 +44,10 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void aLearnerVotesInThePlaceOfAMember() {
-        Cluster cluster = cluster(4, nodes("n1 n2 n3"), nodes("n1 n2 n4"), NOBODY);
+    void aLearnerReplacesTheRemovedVoter() {
+        Cluster cluster = cluster(4, nodes("n1 n2 n3"), nodes("n1 n2 n4"), NONE);
 
-        assertThat(told("n3", cluster))
+        assertThat(planText("n3", cluster))
                 .isEqualTo(
                         """
                         Node n3 leaves:
@@ -58,8 +58,8 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void oneOfFiveLeavesAnOddNumberOfMembers() {
-        Cluster cluster = cluster(5, nodes("n1 n2 n3 n4 n5"), nodes("n1 n2 n3"), NOBODY);
+    void removingOneOfFiveNodesLeavesAnOddNumberOfVoters() {
+        Cluster cluster = cluster(5, nodes("n1 n2 n3 n4 n5"), nodes("n1 n2 n3"), NONE);
 
         assertThat(NodeRemovalPlan.of("n1", cluster).lines())
                 .anyMatch(
@@ -72,26 +72,26 @@ class NodeRemovalPlanTest {
 
     @Test
     void aLeaderThatBecomesALearnerIsNotListedAsAVoter() {
-        Cluster cluster = cluster(5, nodes("n5 n1 n2 n3 n4"), nodes("n1 n2 n3"), NOBODY);
+        Cluster cluster = cluster(5, nodes("n5 n1 n2 n3 n4"), nodes("n1 n2 n3"), NONE);
 
         assertThat(NodeRemovalPlan.of("n4", cluster).lines())
                 .contains("  the catalog: n1, n2 and n3 vote", "  group 1: n2, n3 and n5 vote");
     }
 
     @Test
-    void oneThatIsGoneIsRemovedAsWell() {
+    void removesANodeThatDoesNotAnswer() {
         Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), nodes("n2"));
 
-        assertThat(told("n2", cluster))
+        assertThat(planText("n2", cluster))
                 .startsWith("Node n2 does not answer, and is removed:\n")
                 .contains("if it is started again, it exits immediately");
     }
 
     @Test
-    void noneLeavesThatTheMajorityNeeds() {
+    void refusesToRemoveANodeThatTheQuorumNeeds() {
         Cluster cluster = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), nodes("n2"));
 
-        assertThat(told("n3", cluster))
+        assertThat(planText("n3", cluster))
                 .isEqualTo(
                         """
                         Not possible: the catalog would have no quorum without n3: n2 does not answer
@@ -99,10 +99,10 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void nothingChangesInAGroupThatHasNoMajority() {
+    void refusesARemovalWhileAGroupHasNoQuorum() {
         Cluster cluster = cluster(5, nodes("n1 n2 n3 n4 n5"), nodes("n3 n4 n5"), nodes("n4 n5"));
 
-        assertThat(told("n5", cluster))
+        assertThat(planText("n5", cluster))
                 .isEqualTo(
                         """
                         Not possible: group 1 has no quorum: n4 and n5 do not answer
@@ -110,14 +110,14 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void theFirstOfTwoLeavesOnceTheOtherCanTakeOver() {
-        Cluster both = cluster(2, nodes("n1"), nodes("n1"), NOBODY);
+    void removesTheOnlyVoterOnlyIfALearnerCanTakeOver() {
+        Cluster both = cluster(2, nodes("n1"), nodes("n1"), NONE);
         Cluster alone = cluster(2, nodes("n1"), nodes("n1"), nodes("n2"));
 
-        assertThat(told("n1", both))
+        assertThat(planText("n1", both))
                 .contains("the catalog: n1 transfers leadership, n2 votes")
                 .endsWith("After that no other node may fail before a new one has joined.");
-        assertThat(told("n1", alone))
+        assertThat(planText("n1", alone))
                 .isEqualTo(
                         """
                         Not possible: the catalog has no voter other than n1: n2 does not answer
@@ -125,13 +125,13 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void theLastNodeAndUnknownOnesDoNotLeave() {
-        assertThat(told("n1", cluster(1, nodes("n1"), nodes("n1"), NOBODY)))
+    void refusesToRemoveTheLastNodeOrAnUnknownNode() {
+        assertThat(planText("n1", cluster(1, nodes("n1"), nodes("n1"), NONE)))
                 .isEqualTo(
                         """
                         Not possible: n1 is the only node
                           Add another node before you remove this one.""");
-        assertThat(told("n4", cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NOBODY)))
+        assertThat(planText("n4", cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NONE)))
                 .isEqualTo(
                         """
                         Not possible: there is no node "n4"
@@ -139,13 +139,13 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void oneLeavesAtATime() {
-        Cluster calm = cluster(4, nodes("n1 n2 n3"), nodes("n2 n3 n4"), NOBODY);
+    void removesOneNodeAtATime() {
+        Cluster calm = cluster(4, nodes("n1 n2 n3"), nodes("n2 n3 n4"), NONE);
         List<KnownNode> nodes = new ArrayList<>(calm.nodes());
         nodes.set(3, nodes.get(3).left());
         Cluster busy = new Cluster(nodes, calm.replicas(), calm.heard(), calm.groups());
 
-        assertThat(told("n1", busy))
+        assertThat(planText("n1", busy))
                 .isEqualTo(
                         """
                         Not possible: n4 is leaving, and only one node can leave at a time
@@ -154,8 +154,8 @@ class NodeRemovalPlanTest {
     }
 
     @Test
-    void noneLeavesBeforeAnEarlierChangeIsDone() {
-        Cluster calm = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NOBODY);
+    void refusesARemovalDuringAnotherMembershipChange() {
+        Cluster calm = cluster(3, nodes("n1 n2 n3"), nodes("n1 n2 n3"), NONE);
         Group group = calm.groups().get(1);
         GroupPeers unsettled = new GroupPeers(group.peers().voters(), List.of(), false);
         Cluster busy =
@@ -165,16 +165,16 @@ class NodeRemovalPlanTest {
                         calm.heard(),
                         List.of(calm.groups().get(0), new Group(1, unsettled, "n1")));
 
-        assertThat(told("n3", busy))
+        assertThat(planText("n3", busy))
                 .isEqualTo(
                         """
                         Not possible: group 1 has a membership change in progress
                           Try again soon; if that does not help, start all nodes.""");
     }
 
-    /** Every cluster of up to five members, with every set of nodes that do not answer. */
+    /** Every cluster of up to five voters, with every set of nodes that do not answer. */
     @Test
-    void aNodeLeavesJustIfAMajorityAnswersBeforeAndAfter() {
+    void allowsARemovalExactlyIfAQuorumAnswersBeforeAndAfter() {
         for (int size = 2; size <= 5; size++) {
             List<String> all = ids(size);
             for (int bits = 0; bits < 1 << size; bits++) {
@@ -197,7 +197,7 @@ class NodeRemovalPlanTest {
         }
     }
 
-    private static String told(String node, Cluster cluster) {
+    private static String planText(String node, Cluster cluster) {
         return String.join("\n", NodeRemovalPlan.of(node, cluster).lines());
     }
 
@@ -216,13 +216,13 @@ class NodeRemovalPlanTest {
         return new KnownNode(record, !id.equals("n1"), "", false, 1);
     }
 
-    private static Group group(int number, List<String> members, List<KnownNode> nodes) {
+    private static Group group(int number, List<String> voters, List<KnownNode> nodes) {
         List<String> voting = new ArrayList<>();
         List<String> learning = new ArrayList<>();
         for (KnownNode node : nodes) {
-            (members.contains(node.record().id()) ? voting : learning).add(PeerIds.of(node));
+            (voters.contains(node.record().id()) ? voting : learning).add(PeerIds.of(node));
         }
-        return new Group(number, new GroupPeers(voting, learning, true), members.get(0));
+        return new Group(number, new GroupPeers(voting, learning, true), voters.get(0));
     }
 
     private static List<String> ids(int size) {

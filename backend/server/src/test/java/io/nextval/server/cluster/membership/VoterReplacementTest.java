@@ -139,7 +139,7 @@ class VoterReplacementTest {
         return nodes.stream().map(node -> node.record().id()).toList();
     }
 
-    /** In three zones, by turns. */
+    /** Nodes in three alternating zones. */
     private static List<KnownNode> nodes(int size) {
         return IntStream.range(0, size)
                 .mapToObj(

@@ -74,7 +74,7 @@ class BudgetSharesTest {
     }
 
     @Test
-    void aboveTheBudgetNoGroupHasRoomUntilTheTotalFits() {
+    void aboveTheBudgetNoGroupCanGrowUntilTheTotalFits() {
         fill(1);
         updateAll(BUDGET / 2);
         use(1, BUDGET / 4 * 3);

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** A real leader of four voters, which commits nothing that only one follower has. */
+/** Uses a real leader of four voters, so one follower alone cannot commit an entry. */
 @Timeout(60)
 class DiskCheckTest {
     @TempDir Path directory;

@@ -23,28 +23,28 @@ import org.junit.jupiter.api.Timeout;
 import java.util.List;
 import java.util.UUID;
 
-/** What nodes may write to one another's logs, and what they are told. */
+/** Which commands a leader accepts from other nodes, and how it replies. */
 @Timeout(60)
 class PeerRequestsTest {
     private static final UUID DIRECTORY = new UUID(0, 3);
     private static final NodeRecord NODE = new NodeRecord("n3", DIRECTORY, "h:7651", "h", 7650, "");
 
     @Test
-    void letsNodesInThatJoinOrStart() {
+    void acceptsTheRegistrationAdmissionAndStartOfANode() {
         assertThat(acceptable(new RecordNodeCommand(NODE), false)).isTrue();
         assertThat(acceptable(new AdmitNodeCommand(NODE, "east"), true)).isTrue();
         assertThat(acceptable(new StartNodeCommand("n3", DIRECTORY, 2, DIRECTORY), true)).isTrue();
     }
 
     @Test
-    void writesNothingThatAMemberMayNotRead() {
+    void refusesCommandsThatSomeNodeCannotRead() {
         assertThat(acceptable(new AdmitNodeCommand(NODE, "east"), false)).isFalse();
         assertThat(acceptable(new StartNodeCommand("n3", DIRECTORY, 2, DIRECTORY), false))
                 .isFalse();
     }
 
     @Test
-    void leavesToTheLeaderAndToUsersWhatIsTheirs() {
+    void refusesLeaderCommandsUserCommandsAndMalformedRequests() {
         assertThat(acceptable(new ForgetNodeCommand("n3", DIRECTORY), true)).isFalse();
         assertThat(acceptable(new RemoveNodeCommand(new Ticket(1, 1, 1), "n3"), true)).isFalse();
         assertThat(acceptable(new SetReplicasCommand(new Ticket(1, 1, 1), 5), true)).isFalse();
@@ -52,7 +52,7 @@ class PeerRequestsTest {
     }
 
     @Test
-    void tellsANodeWhyItIsRefusedAndTheWayOut() {
+    void repliesToARejectedNodeWithTheCauseAndTheRemedy() {
         GroupState catalog = GroupState.empty(GroupState.CATALOG_GROUP);
         Batch admission = new Batch(0, List.of(new AdmitNodeCommand(NODE, "")));
         Batch other =
