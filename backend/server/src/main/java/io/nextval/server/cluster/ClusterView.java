@@ -39,6 +39,7 @@ public final class ClusterView {
     private final PeerStatusExchange others;
     private final ConsistencyCheck consistency;
     private final Controller controller;
+    private final BootstrapStatus bootstrap;
     private final Readiness readiness;
     private volatile MemoryReport memory = MemoryReport.of(HeapPlan.OF_JVM, List.of());
     private volatile boolean fullWithoutBudget;
@@ -51,7 +52,9 @@ public final class ClusterView {
             TwoPhaseCommitCoordinator coordinator,
             PeerStatusExchange others,
             ConsistencyCheck consistency,
-            Controller controller) {
+            Controller controller,
+            BootstrapStatus bootstrap) {
+        this.bootstrap = bootstrap;
         this.consistency = consistency;
         this.controller = controller;
         this.others = others;
@@ -60,7 +63,7 @@ public final class ClusterView {
         this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.coordinator = coordinator;
-        this.readiness = new Readiness(raft.replicas(), raft::diskOverdue);
+        this.readiness = new Readiness(raft.replicas(), raft::diskOverdue, bootstrap::text);
     }
 
     /** This node's id. */
@@ -100,7 +103,7 @@ public final class ClusterView {
 
     /** Why {@link #slots} is empty. */
     public String bootstrapStatus() {
-        return GroupHealthProbe.bootstrapStatus(catalog());
+        return bootstrap.text();
     }
 
     /** How full the replicated state is; about a second old. */

@@ -6,9 +6,9 @@ import io.nextval.server.state.GroupState;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Checks with a linearizable read that a group serves this node. The read succeeds only if this
@@ -26,11 +26,13 @@ final class GroupHealthProbe {
 
     private final GroupReplica replica;
     private final GroupReplica catalog;
+    private final Supplier<String> bootstrapStatus;
     private @Nullable CompletableFuture<Boolean> latest;
     private long answeredNanos;
     private volatile boolean caughtUp;
 
-    GroupHealthProbe(GroupReplica replica, GroupReplica catalog) {
+    GroupHealthProbe(GroupReplica replica, GroupReplica catalog, Supplier<String> bootstrapStatus) {
+        this.bootstrapStatus = bootstrapStatus;
         this.catalog = catalog;
         this.replica = replica;
     }
@@ -53,7 +55,7 @@ final class GroupHealthProbe {
             return CompletableFuture.completedFuture(name() + " is not up to date here");
         } else if (catalog.state().slots().isEmpty() && !replica.state().hadSlots()) {
             return CompletableFuture.completedFuture(
-                    replica == catalog ? bootstrapStatus(catalog) : name() + " has no slots yet");
+                    replica == catalog ? bootstrapStatus.get() : name() + " has no slots yet");
         } else if (replica.leading() && !hasSlots(replica.state())) {
             return CompletableFuture.completedFuture(name() + " has no slots yet");
         }
@@ -61,15 +63,6 @@ final class GroupHealthProbe {
                 .completeOnTimeout(
                         name() + " does not answer", ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(unanswered -> name() + " does not answer");
-    }
-
-    /** Why this node's replica of the catalog has no slot map. */
-    static String bootstrapStatus(GroupReplica catalog) {
-        Set<String> awaited =
-                BootstrapRules.unregistered(catalog.peers(), catalog.state().knownNodes());
-        return awaited.isEmpty() || !catalog.keepsUp()
-                ? "the catalog has no slots yet"
-                : BootstrapRules.waitingFor(awaited);
     }
 
     private synchronized CompletableFuture<Boolean> probe() {

@@ -37,6 +37,7 @@ final class MaintenanceLoop implements AutoCloseable {
             RaftNode raft,
             NodeTracker nodes,
             NodeRegistration registration,
+            BootstrapStatus bootstrap,
             boolean warmsUp,
             Runnable onWarm) {
         this.raft = raft;
@@ -59,6 +60,7 @@ final class MaintenanceLoop implements AutoCloseable {
                 "maintenance",
                 () -> {
                     registration.tick();
+                    bootstrap.tick();
                     checks.tick();
                     snapshots.tick();
                     boolean single = raft.replicas().get(0).members().size() == 1;

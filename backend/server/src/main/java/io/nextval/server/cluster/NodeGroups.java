@@ -214,11 +214,14 @@ public final class NodeGroups implements AutoCloseable {
         RaftGroups groups = new RaftGroups(opened, known, directory, nodes, running);
         ControlPlane plane = new ControlPlane(opened, groups, known, starting, others);
         control = plane;
+        BootstrapStatus bootstrap =
+                new BootstrapStatus(opened.replicas().get(0), plane.controller());
         maintenance =
                 new MaintenanceLoop(
                         opened,
                         nodes,
                         new NodeRegistration(opened, record, config.zone(), fatal),
+                        bootstrap,
                         !config.embedded(),
                         groups::markWarm);
         consistency = new ConsistencyCheck(opened, known.peerId(), others);
@@ -230,7 +233,8 @@ public final class NodeGroups implements AutoCloseable {
                 running,
                 others,
                 consistency,
-                plane.controller());
+                plane.controller(),
+                bootstrap);
     }
 
     private String heartbeatAddress() {

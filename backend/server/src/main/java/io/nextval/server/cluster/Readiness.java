@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,12 +30,17 @@ final class Readiness {
     private final List<GroupReplica> replicas;
     private final List<GroupHealthProbe> known = new ArrayList<>();
     private final BooleanSupplier diskOverdue;
+    private final Supplier<String> bootstrapStatus;
     private volatile boolean wasReady;
 
     /** When this node last reached no quorum at all, or was behind a group's leader. */
     private volatile long behindNanos = System.nanoTime();
 
-    Readiness(List<GroupReplica> replicas, BooleanSupplier diskOverdue) {
+    Readiness(
+            List<GroupReplica> replicas,
+            BooleanSupplier diskOverdue,
+            Supplier<String> bootstrapStatus) {
+        this.bootstrapStatus = bootstrapStatus;
         this.diskOverdue = diskOverdue;
         this.replicas = replicas;
     }
@@ -42,7 +48,9 @@ final class Readiness {
     /** A probe for each group, including those that were added since the last call. */
     private synchronized List<GroupHealthProbe> groups() {
         while (known.size() < replicas.size()) {
-            known.add(new GroupHealthProbe(replicas.get(known.size()), replicas.get(0)));
+            known.add(
+                    new GroupHealthProbe(
+                            replicas.get(known.size()), replicas.get(0), bootstrapStatus));
         }
         return List.copyOf(known);
     }

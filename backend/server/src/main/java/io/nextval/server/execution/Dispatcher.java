@@ -1,6 +1,7 @@
 package io.nextval.server.execution;
 
 import io.nextval.server.cluster.ClusterView;
+import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.Feature;
@@ -40,12 +41,12 @@ import io.nextval.wire.NextByName;
 import io.nextval.wire.NumberFor;
 import io.nextval.wire.Prepare;
 import io.nextval.wire.Program;
-import io.nextval.wire.program.ProgramKind;
 import io.nextval.wire.Redirect;
 import io.nextval.wire.RedirectReason;
 import io.nextval.wire.Register;
 import io.nextval.wire.Reserve;
 import io.nextval.wire.SetValue;
+import io.nextval.wire.program.ProgramKind;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -319,18 +320,35 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
         }
         Proposal proposal =
                 new WireProposal(command, messages, replica, postCommitActions, replies, requestId);
-        Feature feature = proposal.command().feature();
-        if (feature == Feature.BASE || !replica.leading()) {
+        if (proposal.command().feature() == Feature.BASE
+                || !replica.leading()
+                || replica.allSupport(proposal.command())) {
             replica.propose(proposal);
             return;
         }
+        // A node that has just been upgraded reports that with its next heartbeat.
+        Background.after(2 * Timing.HEARTBEAT, TimeUnit.NANOSECONDS)
+                .execute(
+                        () ->
+                                answer(
+                                        requestId,
+                                        replies,
+                                        () ->
+                                                proposeOrRefuse(
+                                                        replica, proposal, requestId, replies)));
+    }
+
+    private void proposeOrRefuse(
+            GroupReplica replica, Proposal proposal, int requestId, Replies replies) {
         Map<String, Integer> older = replica.heldBackBy(proposal.command());
         if (older.isEmpty()) {
             replica.propose(proposal);
         } else if (view.slots().isEmpty()) {
             replies.reply(requestId, FailureFrames.bootstrapping(view.bootstrapStatus()));
         } else {
-            replies.reply(requestId, FailureFrames.unread(feature, group, older));
+            replies.reply(
+                    requestId,
+                    FailureFrames.unread(proposal.command().feature(), replica.group(), older));
         }
     }
 

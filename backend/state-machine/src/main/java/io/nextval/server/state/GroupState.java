@@ -382,8 +382,10 @@ public final class GroupState {
     public int clusterVersion() {
         if (knows(Feature.INVARIANTS)) {
             return ClusterVersion.V0_3;
+        } else if (knows(Feature.STAMPS)) {
+            return ClusterVersion.V0_2;
         }
-        return knows(Feature.STAMPS) ? ClusterVersion.V0_2 : ClusterVersion.UNKNOWN;
+        return knows(Feature.MEMBERS) ? ClusterVersion.SECOND : ClusterVersion.UNKNOWN;
     }
 
     /** Whether the group records the positions of dropped sequences. Thread-safe. */

@@ -1,7 +1,6 @@
 package io.nextval.server.cluster.bootstrap;
 
 import io.nextval.server.cluster.health.Timing;
-import io.nextval.server.cluster.planner.BootstrapRules;
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.NodeRecord;
@@ -19,7 +18,6 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import java.io.IOException;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -37,7 +35,6 @@ public final class NodeRegistration {
     private final String zone;
     private final Consumer<StartupException> fatal;
     private final long startNanos = System.nanoTime();
-    private long warnNanos = startNanos + LEADER_WAIT_NANOS;
 
     /**
      * @param zone the zone of this node; empty if it has none
@@ -56,18 +53,6 @@ public final class NodeRegistration {
         GroupReplica catalog = raft.replicas().get(0);
         registerNode(catalog);
         registerZone(catalog);
-        warnIfBootstrapWaits(catalog);
-    }
-
-    private void warnIfBootstrapWaits(GroupReplica catalog) {
-        Set<String> awaited =
-                BootstrapRules.unregistered(catalog.peers(), catalog.state().knownNodes());
-        if (!catalog.state().slots().isEmpty() || !catalog.keepsUp() || awaited.isEmpty()) {
-            warnNanos = System.nanoTime() + LEADER_WAIT_NANOS;
-        } else if (System.nanoTime() - warnNanos > 0) {
-            warnNanos = System.nanoTime() + WARN_AFTER_NANOS;
-            LOG.warn("this cluster issues no numbers yet: {}", BootstrapRules.waitingFor(awaited));
-        }
     }
 
     private void registerNode(GroupReplica catalog) {

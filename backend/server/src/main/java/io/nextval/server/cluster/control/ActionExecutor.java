@@ -57,12 +57,20 @@ final class ActionExecutor {
                                 catalog.knownNodes().equals(change.nodes())
                                         && catalog.replicasSetting() == change.replicas())
                 .thenCompose(
-                        current ->
-                                current
-                                        ? groups.change(group, change.before(), change.after())
-                                                .thenApply(done -> "")
-                                        : CompletableFuture.completedFuture(
-                                                "the catalog has changed"));
+                        current -> {
+                            if (!current) {
+                                return CompletableFuture.completedFuture("the catalog has changed");
+                            } else if (!groups.observe()
+                                    .replicas()
+                                    .get(group)
+                                    .following()
+                                    .containsAll(change.following())) {
+                                return CompletableFuture.completedFuture(
+                                        "a voter has stopped following the log");
+                            }
+                            return groups.change(group, change.before(), change.after())
+                                    .thenApply(done -> "");
+                        });
     }
 
     /** Freezes nothing unless both groups have just answered. */
@@ -119,7 +127,7 @@ final class ActionExecutor {
         return answered(group, groups.log(group).read(reader));
     }
 
-    /** Limits the wait for an answer. A command that is still queued then is not sent. */
+    /** Limits the wait for an answer. A command may still be applied after that. */
     private <T> CompletableFuture<T> answered(int group, CompletableFuture<T> answer) {
         loop.after(
                 Timing.ANSWER,

@@ -21,8 +21,6 @@ import io.nextval.server.threads.Periodic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -79,9 +77,7 @@ public final class ControlPlane implements Loop, AutoCloseable {
     private long tick() {
         controller.tick();
         ClusterHealth health = requireNonNull(controller.health());
-        Map<String, Integer> versions = new HashMap<>();
-        health.nodes().keySet().forEach(node -> versions.put(node, health.version(node)));
-        raft.versions().update(versions);
+        raft.versions().update(health::olderThan);
         if (nanos() - polledNanos >= Timing.HEARTBEAT) {
             polledNanos = nanos();
             heartbeats.poll(health, controller);

@@ -102,6 +102,7 @@ public final class Controller {
     /** From now on, only transfers this node's leaderships. */
     public void stop() {
         tracker.stop();
+        history = history.withoutFailures();
         tick();
     }
 
@@ -127,6 +128,13 @@ public final class Controller {
             log(move, plan.history().moves());
         }
         history = plan.history();
+        for (Action action : plan.actions()) {
+            if (action.kind() == Action.Kind.GROUPS
+                    && action.step() == null
+                    && !actions.contains(action)) {
+                LOG.info("cannot {} yet: {}", action.text(), action.obstacle());
+            }
+        }
         actions = plan.actions();
         plan.start().forEach(this::start);
     }
@@ -188,7 +196,7 @@ public final class Controller {
 
     private void finished(Action action, String problem, boolean repeated) {
         history = history.finished(action, problem, now());
-        if (!repeated) {
+        if (!repeated || !problem.isEmpty() || heartbeat.stopping()) {
             tick();
         }
     }

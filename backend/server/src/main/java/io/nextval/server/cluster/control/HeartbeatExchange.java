@@ -97,7 +97,6 @@ public final class HeartbeatExchange {
     }
 
     private CompletableFuture<Heartbeat> ask(String node, ClusterHealth health) {
-        String prefix = address(cluster, node) + " ";
         return question(node, PeerStatusExchange.HEARTBEAT)
                 .thenCompose(
                         text -> {
@@ -106,12 +105,17 @@ public final class HeartbeatExchange {
                                             < ClusterVersion.V0_3) {
                                 older.add(node);
                                 return askOlder(node, health);
-                            } else if (!text.startsWith(prefix)) {
-                                throw new IllegalArgumentException("another node has answered");
                             }
-                            return CompletableFuture.completedFuture(
-                                    HeartbeatCodec.decode(text.substring(prefix.length())));
+                            return CompletableFuture.completedFuture(decode(node, text));
                         });
+    }
+
+    private Heartbeat decode(String node, String text) {
+        String prefix = address(cluster, node) + " ";
+        if (!text.startsWith(prefix)) {
+            throw new IllegalArgumentException("another node has answered");
+        }
+        return HeartbeatCodec.decode(text.substring(prefix.length()));
     }
 
     private CompletableFuture<Heartbeat> askOlder(String node, ClusterHealth health) {
@@ -121,7 +125,8 @@ public final class HeartbeatExchange {
                             int version = LegacyStatus.version(answer);
                             if (version >= ClusterVersion.V0_3) {
                                 older.remove(node);
-                                throw new IllegalArgumentException("the node has been upgraded");
+                                return question(node, PeerStatusExchange.HEARTBEAT)
+                                        .thenApply(text -> decode(node, text));
                             }
                             CompletableFuture<String> heap =
                                     version == ClusterVersion.V0_2

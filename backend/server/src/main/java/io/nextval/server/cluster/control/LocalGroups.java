@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The Raft groups of one node, as the {@link Controller} uses them. No method blocks, and futures
- * complete on any thread. A future that fails leaves the outcome unknown.
+ * The Raft groups of one node, as the {@link Controller} uses them. Thread-safe. No method blocks,
+ * and futures complete on any thread. A future that fails leaves the outcome unknown.
  */
 public interface LocalGroups {
     Observation observe();

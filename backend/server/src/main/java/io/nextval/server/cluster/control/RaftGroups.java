@@ -13,6 +13,9 @@ import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.consensus.raft.RaftNode;
 import io.nextval.server.threads.DaemonThreads;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +29,8 @@ import java.util.function.Supplier;
 
 /** The real {@link LocalGroups}. Ratis' administrative calls block, so each gets a thread. */
 public final class RaftGroups implements LocalGroups, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftGroups.class);
+
     private final RaftNode raft;
     private final String self;
     private final NodeTracker nodes;
@@ -72,16 +77,25 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
                 raft.replicas().stream().map(RaftGroups::observe).toList());
     }
 
+    /** Ratis may throw while a group closes, which must not stop the planning for the others. */
     private static Observation.Replica observe(GroupReplica replica) {
-        return new Observation.Replica(
-                replica.peers(),
-                replica.leader(),
-                replica.leading(),
-                replica.term(),
-                replica.keepsUp(),
-                replica.following(),
-                replica.meters().commands(),
-                replica.state());
+        long commands = replica.meters().commands();
+        try {
+            return new Observation.Replica(
+                    replica.peers(),
+                    replica.leader(),
+                    replica.leading(),
+                    replica.term(),
+                    replica.keepsUp(),
+                    replica.following(),
+                    commands,
+                    replica.state());
+        } catch (RuntimeException e) {
+            LOG.debug("group {} cannot be observed", replica.group(), e);
+            GroupPeers unknown = new GroupPeers(List.of(), List.of(), false);
+            return new Observation.Replica(
+                    unknown, "", false, 0, false, Set.of(), commands, replica.state());
+        }
     }
 
     @Override

@@ -35,18 +35,15 @@ public record ClusterHealth(
         return group.leader().equals(self);
     }
 
-    /** The {@link ClusterVersion} of a node: what it reported last, or what the catalog proves. */
-    public int version(String id) {
-        return Math.max(node(id).heartbeat().version(), catalog().contents().version());
-    }
-
-    /** The versions of the nodes that are not known to have this one, sorted by node id. */
+    /**
+     * The nodes that are not known to have a {@link ClusterVersion}, by id, with the versions that
+     * they reported last. Empty if the catalog proves the version.
+     */
     public Map<String, Integer> olderThan(int version) {
         Map<String, Integer> older = new TreeMap<>();
-        for (String id : nodes.keySet()) {
-            if (version(id) < version) {
-                older.put(id, version(id));
-            }
+        if (catalog().contents().version() < version) {
+            nodes.forEach((id, node) -> older.put(id, node.heartbeat().version()));
+            older.values().removeIf(reported -> reported >= version);
         }
         return older;
     }

@@ -10,7 +10,7 @@ import java.util.Locale;
  * @param text what to do, as in {@code transfer leadership to n2}
  * @param reason why it is needed
  * @param obstacle what it waits for; empty if it is due
- * @param step null if it is blocked
+ * @param step null if it is blocked, or if the transaction coordinator is carrying it out
  */
 public record Action(
         int group, Kind kind, String text, String reason, String obstacle, @Nullable Step step) {

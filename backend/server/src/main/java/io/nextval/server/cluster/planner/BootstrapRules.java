@@ -2,7 +2,6 @@ package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
-import io.nextval.server.cluster.health.NodeHealth;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;
 import io.nextval.server.command.ClusterVersion;
@@ -10,7 +9,6 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.Feature;
 import io.nextval.server.command.RememberDropsCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
-import io.nextval.server.consensus.raft.GroupPeers;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Slots;
@@ -47,25 +45,18 @@ public final class BootstrapRules {
             return Optional.empty();
         }
         Map<String, Integer> older = health.olderThan(ClusterVersion.CURRENT);
-        older.keySet()
-                .removeIf(
-                        id ->
-                                catalog.isLeaving(id)
-                                        && health.node(id).contact() == NodeHealth.Contact.SILENT);
-        if (catalog.formed()
-                || (older.isEmpty()
-                        && health.catalog().contents().version() < ClusterVersion.CURRENT)) {
+        if (catalog.formed()) {
+            // A silent node may have been rolled back since its last heartbeat.
             return Optional.of(
                     setVersion(GroupState.CATALOG_GROUP, catalog)
-                            .unless(ClusterVersion.describe(older)));
+                            .unless(
+                                    older.isEmpty()
+                                            ? Flaw.firstSilent(health)
+                                            : ClusterVersion.describe(older)));
+        } else if (older.isEmpty()
+                && health.catalog().contents().version() < ClusterVersion.CURRENT) {
+            return Optional.of(setVersion(GroupState.CATALOG_GROUP, catalog));
         }
-        Set<String> awaited = unregistered(health.catalog().peers(), catalog.nodes());
-        older.forEach(
-                (id, version) -> {
-                    if (version == ClusterVersion.UNKNOWN) {
-                        awaited.add(id);
-                    }
-                });
         Command assign = new AssignSlotsCommand(evenRuns(health.groups().size() - 1));
         return Optional.of(
                 propose(
@@ -74,26 +65,32 @@ public final class BootstrapRules {
                                 "assign the slots",
                                 NEW,
                                 assign)
-                        .unless(awaited.isEmpty() ? "" : waitingFor(awaited)));
+                        .unless(obstacle(catalog.nodes(), health)));
     }
 
     /**
-     * The voters of the catalog that have not registered. No value may be issued before all have:
-     * the catalog could not detect that an unregistered node has lost its disk.
+     * Names the nodes that a new cluster waits for; empty if there are none. Each must have
+     * reported its version, and each voter must have registered. No value may be issued before
+     * that: the catalog could not detect that an unregistered node has lost its disk.
      */
-    public static Set<String> unregistered(GroupPeers catalog, List<KnownNode> nodes) {
-        Set<String> missing = new TreeSet<>();
-        catalog.voters().forEach(peer -> missing.add(PeerIds.node(peer)));
-        nodes.forEach(node -> missing.remove(node.record().id()));
-        return missing;
-    }
-
-    /** What a new cluster tells its operator about the nodes that it waits for. */
-    public static String waitingFor(Set<String> nodes) {
+    public static String obstacle(List<KnownNode> registered, ClusterHealth health) {
+        Set<String> awaited = new TreeSet<>();
+        health.catalog().peers().voters().forEach(peer -> awaited.add(PeerIds.node(peer)));
+        registered.forEach(node -> awaited.remove(node.record().id()));
+        health.olderThan(ClusterVersion.CURRENT)
+                .forEach(
+                        (id, version) -> {
+                            if (version == ClusterVersion.UNKNOWN) {
+                                awaited.add(id);
+                            }
+                        });
+        if (awaited.isEmpty()) {
+            return "";
+        }
         return "the bootstrap needs every node once, and waits for "
-                + (nodes.size() == 1 ? "node " : "nodes ")
-                + String.join(", ", nodes)
-                + (nodes.size() == 1 ? "; start it" : "; start them");
+                + (awaited.size() == 1 ? "node " : "nodes ")
+                + String.join(", ", awaited)
+                + (awaited.size() == 1 ? "; start it" : "; start them");
     }
 
     private static Optional<Action> inSequencer(

@@ -1,5 +1,7 @@
 package io.nextval.server.cluster.planner;
 
+import io.nextval.server.cluster.health.ClusterHealth;
+
 import java.util.List;
 
 /**
@@ -46,6 +48,15 @@ enum Flaw {
 
     static boolean isUrgent(int rank) {
         return rank >= SLOW_DISK.when(true);
+    }
+
+    /** Names a node that does not answer; empty if all do. */
+    static String firstSilent(ClusterHealth health) {
+        return health.nodes().keySet().stream()
+                .filter(id -> !health.node(id).responsive())
+                .map(DOWN::of)
+                .findFirst()
+                .orElse("");
     }
 
     /** As in {@code node n2 has a slow disk}. */

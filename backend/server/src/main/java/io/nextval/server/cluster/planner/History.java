@@ -114,6 +114,11 @@ public record History(
         return new History(others, recent, loads, rotated, nodeCount, nodeCountNanos);
     }
 
+    /** Forgets the failures, so that a node which shuts down tries every voter once more. */
+    public History withoutFailures() {
+        return new History(running, Map.of(), loads, moves, nodeCount, nodeCountNanos);
+    }
+
     /** Whether a transfer to this node has failed so recently that it is not tried again yet. */
     boolean avoids(String target, long nowNanos) {
         return !pause(target, nowNanos).isEmpty();

@@ -5,6 +5,7 @@ import io.nextval.server.cluster.health.GroupHealth;
 import io.nextval.server.cluster.health.Heartbeat;
 import io.nextval.server.cluster.health.Heartbeat.Connectivity;
 import io.nextval.server.cluster.health.NodeHealth;
+import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.state.GroupState;
 
@@ -82,13 +83,17 @@ final class LeaderRules {
             if (rank < own && Flaw.isUrgent(own ^ rank) == Flaw.isUrgent(own)) {
                 return transfer(group, best, Flaw.worst(own ^ rank).of(self), Flaw.isUrgent(own));
             }
-            String obstacle = rank == 0 ? "" : Flaw.worst(rank).of(best);
+            // The voter to name is one that would do, were it not for its own flaw.
+            Flaw flaw = Flaw.worst(own);
+            List<String> without =
+                    others.stream().filter(id -> (rank(id, group) & flaw.when(true)) == 0).toList();
+            String named = without.isEmpty() ? best : best(without, group);
             Optional<Action> blocked =
                     blocked(
                             group,
                             "transfer leadership",
-                            Flaw.worst(own).of(self),
-                            "no other voter is better: " + obstacle);
+                            flaw.of(self),
+                            Flaw.worst(rank(named, group)).of(named));
             return Flaw.isUrgent(own)
                     ? blocked
                     : amongEquals(group, own)
@@ -202,10 +207,16 @@ final class LeaderRules {
         Heartbeat reported = node.heartbeat();
         // Only its leader knows the followers of a group.
         boolean behind = health.leads(group) && !group.followers().following().contains(id);
+        // A node of the first release returns a group to its preferred leader without asking.
+        Heartbeat own = health.node(self).heartbeat();
+        boolean returnsIt =
+                reported.version() == ClusterVersion.FIRST
+                        && (own.slowDisk() || own.connectivity() != Connectivity.FULL);
         return Flaw.DOWN.when(behind && !node.responsive())
                 | Flaw.BEHIND.when(behind)
                 | Flaw.FAILED.when(history.avoids(id, nowNanos))
                 | Flaw.UNABLE.when(!node.responsive() || !reported.ready().contains(group.number()))
+                | Flaw.UNABLE.when(returnsIt)
                 | Flaw.WARMING_UP.when(!reported.warm())
                 | Flaw.RECOVERING.when(reported.recovering())
                 | sharedFlaws(id, group);

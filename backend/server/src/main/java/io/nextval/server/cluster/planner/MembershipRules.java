@@ -127,7 +127,14 @@ final class MembershipRules {
         } else if (!demoted && next.voters().contains(peer) && !wanted.contains(peer)) {
             reason = "it stands in for a node that is down";
         }
-        Step step = new Step.Reconfigure(now, next, catalog.nodes(), catalog.replicas(), dead);
+        List<String> following =
+                next.voters().stream()
+                        .filter(group.followers()::follows)
+                        .map(PeerIds::node)
+                        .toList();
+        Step step =
+                new Step.Reconfigure(
+                        now, next, catalog.nodes(), catalog.replicas(), following, dead);
         return Action.due(group.number(), Action.Kind.MEMBERSHIP, text, reason, step)
                 .unless(health.catalog().leader().isEmpty() ? "the catalog has no leader" : "");
     }

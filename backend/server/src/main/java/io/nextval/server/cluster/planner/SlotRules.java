@@ -13,6 +13,7 @@ import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.MoveInfo;
+import io.nextval.server.state.view.TaskInfo;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,7 +79,7 @@ final class SlotRules {
                                     new PlanGroupsCommand(automatic))
                             .unless(
                                     stable
-                                            ? silentNode()
+                                            ? Flaw.firstSilent(health)
                                             : "the number of nodes has just changed"));
         } else {
             if (catalog.groups() < catalog.wantedGroups()) {
@@ -101,15 +102,6 @@ final class SlotRules {
     }
 
     /** Every node must be there to create a new group. */
-    private String silentNode() {
-        return catalog.nodes().stream()
-                .map(node -> node.record().id())
-                .filter(id -> !health.node(id).responsive())
-                .map(Flaw.DOWN::of)
-                .findFirst()
-                .orElse("");
-    }
-
     private Action addGroup(int group) {
         List<String> voters =
                 GroupLayout.voters(
@@ -122,7 +114,7 @@ final class SlotRules {
                 new AddGroupCommand(
                         group, voters.size() > 1 ? voters : health.catalog().peers().voters());
         long used = health.groups().stream().mapToLong(each -> each.contents().dataBytes()).sum();
-        String obstacle = silentNode();
+        String obstacle = Flaw.firstSilent(health);
         if (group > health.groups().size() || !health.groups().get(group - 1).keepsUp()) {
             obstacle = GroupHealth.name(group - 1) + " has not started yet";
         } else if (catalog.heapBytes() == 0) {
@@ -156,21 +148,25 @@ final class SlotRules {
                 catalog.slots().stream().anyMatch(owned -> owned.group() == run.to());
         String obstacle = obstacle(run);
         MoveInfo last = catalog.lastMove();
-        if (catalog.task() != null) {
-            obstacle =
-                    catalog.task().task() instanceof Task.MoveSlots
-                            ? "the previous batch is still moving"
-                            : "a statement on several groups is running";
+        TaskInfo task = catalog.task();
+        if (task != null && task.task() instanceof Task.MoveSlots moving) {
+            return new Action(CATALOG, Action.Kind.SLOTS, text(moving), shares(), "", null);
+        } else if (task != null) {
+            obstacle = "a statement on several groups is running";
         } else if (last != null && nowNanos - past.atNanos() < past.pauseNanos()) {
             obstacle = "the last move was aborted: " + last.refusal();
         }
         return Action.due(
                         CATALOG,
                         Action.Kind.SLOTS,
-                        "move slots from group " + run.from() + " to group " + run.to(),
+                        text(run),
                         shares(),
                         new Step.BeginMove(run, past.aborted(), targetHasSlots))
                 .unless(obstacle);
+    }
+
+    private static String text(Task.MoveSlots move) {
+        return "move slots from group " + move.from() + " to group " + move.to();
     }
 
     /** Slots must not lose fault tolerance, features or their memory limit by a move. */

@@ -20,6 +20,8 @@ public sealed interface Step {
      * Changes the group's Raft configuration, if a linearizable read of the catalog confirms the
      * nodes and the setting on which the change is based.
      *
+     * @param following the ids of the future voters that follow the log; they must still do so
+     *     after the read, which may have waited for an election
      * @param replacesDead whether a dead voter loses its vote
      */
     record Reconfigure(
@@ -27,6 +29,7 @@ public sealed interface Step {
             GroupPeers after,
             List<KnownNode> nodes,
             int replicas,
+            List<String> following,
             boolean replacesDead)
             implements Step {}
 

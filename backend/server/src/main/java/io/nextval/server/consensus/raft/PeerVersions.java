@@ -4,33 +4,31 @@ import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Feature;
 
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /**
- * The {@link ClusterVersion} that each other node last reported. It decides which commands may be
- * proposed until a group's log has the version. The control plane keeps it up to date. Thread-safe.
+ * Which nodes may be unable to read a {@link Feature} that a group's log does not prove yet. The
+ * control plane knows that from the heartbeats and the catalog. Thread-safe.
  */
 public final class PeerVersions {
-    private volatile Map<String, Integer> byNode;
+    private volatile IntFunction<Map<String, Integer>> olderThan;
 
-    /** Starts with these nodes, whose versions are unknown. */
+    /** Starts with the other nodes, whose versions are unknown. */
     public PeerVersions(Collection<String> nodes) {
-        Map<String, Integer> unknown = new HashMap<>();
+        Map<String, Integer> unknown = new TreeMap<>();
         nodes.forEach(node -> unknown.put(node, ClusterVersion.UNKNOWN));
-        byNode = unknown;
+        olderThan = version -> unknown;
     }
 
-    /** Replaces the nodes and their versions. The caller must not modify the map afterwards. */
-    public void update(Map<String, Integer> versions) {
-        byNode = versions;
+    /** Sets what returns the nodes that may lack a {@link ClusterVersion}, with their own ones. */
+    public void update(IntFunction<Map<String, Integer>> source) {
+        olderThan = source;
     }
 
     /** The versions of the nodes that may be unable to read a feature, sorted by node id. */
     Map<String, Integer> lacking(Feature feature) {
-        Map<String, Integer> older = new TreeMap<>(byNode);
-        older.values().removeIf(version -> version >= feature.version());
-        return older;
+        return new TreeMap<>(olderThan.apply(feature.version()));
     }
 }

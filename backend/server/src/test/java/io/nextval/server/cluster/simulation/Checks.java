@@ -1,6 +1,5 @@
 package io.nextval.server.cluster.simulation;
 
-import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;
@@ -82,7 +81,7 @@ final class Checks {
         require(
                 after.voters().stream().allMatch(before::has),
                 "a node votes without the log in " + change);
-        boolean known = cluster.time.nanos() - cluster.disturbedNanos > Timing.ANSWER;
+        boolean known = cluster.time.nanos() - cluster.disturbedNanos > VirtualTime.SECONDS;
         require(
                 !known || !group.hasQuorum(leader, before) || group.hasQuorum(leader, after),
                 "the quorum is lost in " + change);
@@ -90,7 +89,8 @@ final class Checks {
 
     void committed(SimulatedGroup group, Command command, Answer answer) {
         for (SimulatedNode node : cluster.nodes) {
-            if (node.version < command.feature().version() && stays(node)) {
+            if (node.version < command.feature().version()
+                    && !cluster.catalog().removed(node.record.incarnation())) {
                 require(false, node.id + " cannot read " + command);
             }
         }
@@ -226,6 +226,41 @@ final class Checks {
         return (inZone.isEmpty() ? layout.subList(0, 1) : inZone).contains(group.leader.peer)
                 ? ""
                 : "is led by " + group.leader.id;
+    }
+
+    /** A voter without any fault to which this leader could hand the group; null if none. */
+    @Nullable SimulatedNode betterLeader(SimulatedGroup group, SimulatedNode leader) {
+        boolean connected =
+                cluster.nodes.stream()
+                        .allMatch(
+                                one ->
+                                        cluster.nodes.stream()
+                                                .allMatch(other -> cluster.connects(one, other)));
+        if (!connected || !group.hasQuorum(leader, group.peers) || !group.latestPeers().settled()) {
+            return null;
+        }
+        return group.peers.voters().stream()
+                .map(cluster::node)
+                .filter(
+                        node ->
+                                node != leader
+                                        && group.accepts(leader, node)
+                                        && !node.slowDisk
+                                        && !node.lags
+                                        && stays(node))
+                .filter(node -> node.version == ClusterVersion.CURRENT)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Whether every leader with a slow disk has handed over, if there is a better voter. */
+    boolean slowLeadersHaveHandedOver() {
+        return cluster.groups.stream()
+                .noneMatch(
+                        group ->
+                                group.leader != null
+                                        && group.leader.slowDisk
+                                        && betterLeader(group, group.leader) != null);
     }
 
     /** Every sequence still exists, under one name. */

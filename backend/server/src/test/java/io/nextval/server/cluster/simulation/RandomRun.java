@@ -218,6 +218,9 @@ final class RandomRun {
                                         > QUIET_SECONDS * SECONDS,
                         300),
                 "things keep moving although the health is stable");
+        cluster.checks.require(
+                cluster.runUntil(cluster.checks::slowLeadersHaveHandedOver, 20),
+                "a leader with a slow disk stays");
     }
 
     private void heal() {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.command.ClusterVersion;
+import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetReplicasCommand;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -237,5 +239,63 @@ final class ScenarioTest {
         }
         assertThat(cluster.groups)
                 .allMatch(group -> group.state.clusterVersion() == ClusterVersion.CURRENT);
+    }
+
+    /** The promotion waits for a read of the catalog, whose leader is the learner that has hung. */
+    @RepeatedTest(SEEDS)
+    void aLearnerThatHangsIsNotPromotedInPlaceOfADeadVoter() {
+        SimulatedCluster cluster = cluster("aaaaa", 1);
+        cluster.clients.alterCluster(
+                ticket -> new SetReplicasCommand(ticket, Replicas.EXPLICIT_THREE));
+        cluster.run(20);
+        SimulatedGroup group = cluster.groups.get(1);
+        assertThat(group.peers.learners()).containsExactly("n1", "n5");
+        assertThat(cluster.leaders()).containsExactly("n1", "n2");
+
+        cluster.node("n3").kill();
+        cluster.disturb("n3 is killed");
+        cluster.time.run(cluster.replaceVoterNanos + (seed * 200 - 200) * MILLIS);
+        cluster.node("n1").paused = true;
+        cluster.disturb("n1 hangs");
+        cluster.run(30);
+
+        cluster.checks.throwIfViolated();
+        assertThat(group.peers.voters()).containsExactly("n2", "n4", "n5");
+    }
+
+    /** Such a node would hand the group straight back. */
+    @RepeatedTest(SEEDS)
+    void aSlowLeaderKeepsItsGroupsAmongNodesOfTheFirstRelease() {
+        SimulatedCluster cluster = new SimulatedCluster(seed);
+        cluster.bootstrap("aaa", 3, ClusterVersion.FIRST);
+        cluster.run(5);
+        cluster.node("n2").kill();
+        cluster.node("n2").version = ClusterVersion.CURRENT;
+        cluster.node("n2").start();
+        cluster.run(15);
+        assertThat(cluster.leaders().get(1)).isEqualTo("n2");
+
+        slowDisk(cluster, "n2", true);
+        cluster.run(30);
+
+        cluster.checks.throwIfViolated();
+        assertThat(cluster.leaders().get(1)).isEqualTo("n2");
+    }
+
+    @RepeatedTest(SEEDS)
+    void aNodeThatStopsDuringARetriedChangeStillHandsOver() {
+        SimulatedCluster cluster = cluster("aaa", 3);
+        cluster.groups.get(1).changesHangNanos = SECONDS;
+        cluster.join("a", ClusterVersion.CURRENT);
+        cluster.run(2);
+        assertThat(cluster.time.runUntil(cluster.node("n2").controller()::isBusy, 5 * SECONDS))
+                .isTrue();
+        int before = cluster.transfers;
+
+        cluster.node("n2").shutDown(() -> {});
+        cluster.run(2);
+
+        assertThat(cluster.transfers).isGreaterThan(before);
+        assertThat(cluster.leaders()).doesNotContain("n2", "");
     }
 }

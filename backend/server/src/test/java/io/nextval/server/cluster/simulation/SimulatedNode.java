@@ -151,9 +151,11 @@ final class SimulatedNode {
         if (version == ClusterVersion.CURRENT) {
             return own;
         }
+        String unknownWords = version == ClusterVersion.V0_2 ? " heartbeats" : " [a-z]+";
         String answer =
-                LegacyStatus.answer(own)
-                        .replaceAll(version == ClusterVersion.V0_2 ? " heartbeats" : " [a-z]+", "");
+                version == ClusterVersion.FIRST
+                        ? ""
+                        : LegacyStatus.answer(own).replaceAll(unknownWords, "");
         Set<String> all =
                 cluster.members().stream().map(node -> node.id).collect(Collectors.toSet());
         return LegacyStatus.heartbeat(answer, HEAP_BYTES, all, replicas.size());
@@ -201,7 +203,10 @@ final class SimulatedNode {
             }
             if (known == null && peer.equals(id)) {
                 var unused = replica(0).submit(new RecordNodeCommand(record));
-            } else if (known == null || !known.zone().equals(zone)) {
+            } else if ((known == null || !known.zone().equals(zone))
+                    && (version > ClusterVersion.FIRST
+                            && (known == null
+                                    || health.olderThan(ClusterVersion.SECOND).isEmpty()))) {
                 var unused = replica(0).submit(new AdmitNodeCommand(record, zone));
             }
             for (GroupHealth group : health.groups()) {

@@ -63,6 +63,11 @@ final class SimulatedReplica implements GroupLog {
         }
     }
 
+    /** A leader counts a follower for a second after its last answer. */
+    private boolean answered(SimulatedNode asking) {
+        return leader.equals(asking.id) && cluster.time.nanos() - heardNanos < VirtualTime.SECONDS;
+    }
+
     void lead() {
         receive(node.id, true);
         leading = true;
@@ -90,7 +95,8 @@ final class SimulatedReplica implements GroupLog {
                 if (other != node
                         && known.has(other.peer)
                         && !other.lags
-                        && group.accepts(node, other)) {
+                        && other.has(group.number)
+                        && other.replica(group.number).answered(node)) {
                     following.add(other.id);
                 }
             }
@@ -133,8 +139,33 @@ final class SimulatedReplica implements GroupLog {
         return group.submit(node, command).copy();
     }
 
+    /** A read waits for an election. */
     @Override
     public <T> CompletableFuture<T> read(Function<GroupState, T> reader) {
+        long end = cluster.time.nanos() + Timing.ANSWER;
+        CompletableFuture<T> result = new CompletableFuture<>();
+        read(reader, end, result);
+        return result;
+    }
+
+    private <T> void read(
+            Function<GroupState, T> reader, long endNanos, CompletableFuture<T> result) {
+        var unused =
+                readOnce(reader)
+                        .whenComplete(
+                                (value, failure) -> {
+                                    if (failure == null) {
+                                        result.complete(value);
+                                    } else if (cluster.time.nanos() < endNanos) {
+                                        node.after(
+                                                Timing.TICK, () -> read(reader, endNanos, result));
+                                    } else {
+                                        result.completeExceptionally(failure);
+                                    }
+                                });
+    }
+
+    private <T> CompletableFuture<T> readOnce(Function<GroupState, T> reader) {
         return group.submit(node, null)
                 .thenApply(
                         barrier -> {
