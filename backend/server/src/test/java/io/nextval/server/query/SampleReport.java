@@ -2,6 +2,7 @@ package io.nextval.server.query;
 
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.command.NodeRecord;
+import io.nextval.server.monitoring.clusterstatus.ActionStatus;
 import io.nextval.server.monitoring.clusterstatus.ActivitySecond;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
@@ -32,7 +33,17 @@ final class SampleReport {
                     1_700_000_000,
                     List.of(),
                     List.of(second(1_200, 100), second(1_000, 50)),
-                    List.of());
+                    List.of(),
+                    List.of(
+                            new ActionStatus(
+                                    1,
+                                    "n1",
+                                    "leadership",
+                                    "transfer leadership to n3",
+                                    "node n3 is the preferred leader",
+                                    "node n3 does not answer"),
+                            new ActionStatus(
+                                    0, "n1", "groups", "add group 3", "3 groups are wanted", "")));
 
     static final ClusterReport REPORT =
             new ClusterReport(

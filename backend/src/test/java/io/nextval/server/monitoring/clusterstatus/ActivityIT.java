@@ -3,6 +3,8 @@ package io.nextval.server.monitoring.clusterstatus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.server.cli.Launcher;
+import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
@@ -13,6 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.BufferedReader;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -46,7 +52,8 @@ class ActivityIT {
     void oneNodeTellsHowAllAreEvenWithoutAMajority() throws Exception {
         for (String id : List.of("n1", "n2", "n3")) {
             NodeConfig config =
-                    new NodeConfig(id, directory.resolve(id), ANY, null, ANY, ANY, Map.of());
+                    new NodeConfig(id, directory.resolve(id), ANY, null, ANY, ANY, Map.of())
+                            .inZone(id.equals("n3") ? "east" : "west");
             nodes.put(id, Node.start(nodes.isEmpty() ? config : config.joining(raftAddresses())));
         }
         Node first = Objects.requireNonNull(nodes.get("n1"));
@@ -90,8 +97,10 @@ class ActivityIT {
                             },
                             List.of("leader")::equals);
 
-            Objects.requireNonNull(nodes.remove("n2")).close();
             Objects.requireNonNull(nodes.remove("n3")).close();
+            showsTheBlockedTransfersToTheLeaderZone(connection, first);
+
+            Objects.requireNonNull(nodes.remove("n2")).close();
             await("the node that is left says what is missing")
                     .atMost(LIMIT)
                     .until(
@@ -106,7 +115,38 @@ class ActivityIT {
             assertThat(rows(connection, "SELECT node, up FROM nextval.activity ORDER BY 1"))
                     .containsExactly("n1 true", "n2 false", "n3 false");
             assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(LIMIT.dividedBy(9));
+            assertThat(status(first)).contains("the leader zone is east");
         }
+    }
+
+    /** The only node in zone east is down. */
+    private static void showsTheBlockedTransfersToTheLeaderZone(Connection connection, Node node)
+            throws SQLException {
+        rows(connection, "ALTER CLUSTER SET LEADER ZONE 'east'");
+        String blocked =
+                "SELECT group_id FROM nextval.actions WHERE kind = 'leadership' AND state = 'blocked'"
+                        + " AND reason LIKE '%outside the leader zone' AND obstacle IS NOT NULL";
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(rows(connection, blocked))
+                                        .as(status(node))
+                                        .containsExactly("0", "1"));
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () ->
+                                assertThat(status(node))
+                                        .contains("the leader zone is east")
+                                        .containsPattern(
+                                                "blocked in .*outside the leader zone\\), because .+"));
+    }
+
+    private static String status(Node node) {
+        StringWriter out = new StringWriter();
+        PrintWriter writer = new PrintWriter(out);
+        new Launcher(new Streams(new BufferedReader(new StringReader("")), writer, writer))
+                .run("status", "jdbc:nextval://" + node.clientAddress());
+        return out.toString();
     }
 
     private List<HostPort> raftAddresses() {

@@ -229,6 +229,9 @@ final class PageIT {
         nodes.node(3).close();
         awaitText("#problems", "Node n3 does not answer");
         awaitText("#nodes tbody tr:nth-child(3)", "✕ no answer");
+        awaitText(
+                "#actions",
+                "transfer leadership to n3 (node n3 is the preferred leader), because node n3 does not answer");
         nodes.node(1).close();
         awaitText("#stale", "Node n1 does not answer; this page keeps trying.");
         awaitText("#stale", "Open on n2");

@@ -104,7 +104,8 @@ final class ClusterCheck {
                 status.endings(),
                 status.events(),
                 new ArrayList<>(problems.values()),
-                status.moves());
+                status.moves(),
+                status.planner());
     }
 
     private static void add(Map<String, Problem> problems, Kind kind, String subject, String text) {

@@ -1,6 +1,7 @@
 package io.nextval.server.cli.status;
 
 import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
+import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,8 @@ public record ClusterStatus(
         List<Ending> endings,
         List<Event> events,
         List<Problem> problems,
-        Moves moves) {
+        Moves moves,
+        PlannerStatus planner) {
 
     public ClusterStatus {
         nodes = List.copyOf(nodes);
@@ -38,7 +40,7 @@ public record ClusterStatus(
         problems = List.copyOf(problems);
     }
 
-    /** That of a cluster whose slots stay where they are. */
+    /** That of a cluster without slot moves or actions. */
     public ClusterStatus(
             String cluster,
             String seenBy,
@@ -48,7 +50,17 @@ public record ClusterStatus(
             List<Ending> endings,
             List<Event> events,
             List<Problem> problems) {
-        this(cluster, seenBy, nodes, groups, history, endings, events, problems, Moves.NONE);
+        this(
+                cluster,
+                seenBy,
+                nodes,
+                groups,
+                history,
+                endings,
+                events,
+                problems,
+                Moves.NONE,
+                PlannerStatus.NONE);
     }
 
     /** The same with the sequences that end soon, and what is not well about them. */
@@ -56,7 +68,7 @@ public record ClusterStatus(
         List<Problem> all = new ArrayList<>(problems);
         all.addAll(ExhaustionReport.problems(found));
         return new ClusterStatus(
-                cluster, seenBy, nodes, groups, history, found, events, all, moves);
+                cluster, seenBy, nodes, groups, history, found, events, all, moves, planner);
     }
 
     /** True if nothing is the matter. */

@@ -47,6 +47,10 @@ final class ScreenText {
             tables.addAll(text.nodes());
             tables.add("");
             tables.addAll(text.groups());
+            if (!status.planner().actions().isEmpty()) {
+                tables.add("");
+                tables.addAll(text.actions());
+            }
             if (!status.endings().isEmpty()) {
                 tables.add("");
                 tables.addAll(text.endings());

@@ -9,6 +9,7 @@ import io.nextval.server.cli.status.ClusterStatus.Member;
 import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
+import io.nextval.server.monitoring.clusterstatus.ActionStatus;
 import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
 
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ public final class StatusJson {
         fields.put("events", status.events().stream().map(StatusJson::event).toList());
         fields.put("slots_to_move", status.moves().slotsLeft());
         fields.put("move_abort_reason", nullIfEmpty(status.moves().abortReason()));
+        fields.put("leader_zone", nullIfEmpty(status.planner().leaderZone()));
+        fields.put("spare_groups", status.planner().spareGroups());
+        fields.put("actions", status.planner().actions().stream().map(StatusJson::action).toList());
         FaultTolerance tolerance = status.tolerance();
         fields.put("tolerated_failures", tolerance == null ? null : tolerance.failures());
         return JsonText.of(fields);
@@ -49,6 +53,18 @@ public final class StatusJson {
         fields.put("subject", problem.subject());
         fields.put("problem", problem.text());
         fields.put("advice", nullIfEmpty(problem.advice()));
+        return fields;
+    }
+
+    private static Map<String, @Nullable Object> action(ActionStatus action) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("group_id", action.group());
+        fields.put("node", action.node());
+        fields.put("kind", action.kind());
+        fields.put("state", action.state());
+        fields.put("action", action.text());
+        fields.put("reason", action.reason());
+        fields.put("obstacle", nullIfEmpty(action.obstacle()));
         return fields;
     }
 

@@ -9,6 +9,8 @@ import io.nextval.server.cli.status.ClusterStatus.Node;
 import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cli.status.ClusterStatus.Tick;
+import io.nextval.server.monitoring.clusterstatus.ActionStatus;
+import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -105,7 +107,36 @@ public final class StatusQueries {
                 List.of(),
                 events,
                 problems,
-                moves());
+                moves(),
+                planner());
+    }
+
+    private PlannerStatus planner() throws SQLException {
+        String[] zone = {""};
+        List<Integer> spare = new ArrayList<>();
+        each(
+                "SELECT * FROM nextval.groups ORDER BY group_id",
+                r -> {
+                    if (has(r, "leader_zone")) { // since 0.3.0
+                        zone[0] = text(r, "leader_zone");
+                    }
+                    if (has(r, "state") && text(r, "state").equals("spare")) { // since 0.2.0
+                        spare.add(r.getInt("group_id"));
+                    }
+                });
+        List<ActionStatus> actions = new ArrayList<>();
+        known(
+                "actions",
+                r ->
+                        actions.add(
+                                new ActionStatus(
+                                        r.getInt("group_id"),
+                                        r.getString("node"),
+                                        r.getString("kind"),
+                                        r.getString("action"),
+                                        r.getString("reason"),
+                                        text(r, "obstacle"))));
+        return new PlannerStatus(zone[0], spare, actions);
     }
 
     private Moves moves() throws SQLException {

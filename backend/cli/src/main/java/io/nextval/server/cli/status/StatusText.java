@@ -9,6 +9,7 @@ import io.nextval.server.cli.status.ClusterStatus.Problem;
 import io.nextval.server.cli.status.ClusterStatus.Rates;
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.monitoring.clusterstatus.FaultTolerance;
+import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,7 @@ public final class StatusText {
                 List.of(
                         text.nodes(),
                         text.groups(),
+                        text.actions(),
                         text.endings(),
                         text.events(EVENTS),
                         text.problems());
@@ -152,7 +154,8 @@ public final class StatusText {
     }
 
     /**
-     * The groups, and below them how many more failures the weakest tolerates, and any slot moves.
+     * The groups, and below them how many more failures the weakest tolerates, the leader zone, the
+     * spare groups and any slot moves.
      */
     List<String> groups() {
         Columns table =
@@ -180,11 +183,31 @@ public final class StatusText {
         if (tolerance != null) {
             lines.addAll(List.of("", tolerance.text()));
         }
+        lines.addAll(status.planner().notes());
         String moves = MoveProgress.text(status.moves().slotsLeft(), status.moves().abortReason());
         if (!moves.isEmpty()) {
             lines.add(moves);
-            if (!status.nodes().stream().allMatch(Node::up)) {
+            // Nodes before 0.3.0 report no actions, so the obstacle is inferred.
+            if (status.planner().actions().isEmpty()
+                    && !status.nodes().stream().allMatch(Node::up)) {
                 lines.add("slots for a new group wait until all nodes are up");
+            }
+        }
+        return lines;
+    }
+
+    /** One line for each action. The obstacle gets a line of its own if it does not fit. */
+    List<String> actions() {
+        List<String> lines = new ArrayList<>();
+        for (PlannerStatus.Summary action : status.planner().summaries()) {
+            String line = action.heading() + ": " + action.text();
+            String whole = line + ", because " + action.obstacle();
+            if (action.obstacle().isEmpty()) {
+                lines.add(line);
+            } else if (Columns.length(whole) <= width) {
+                lines.add(whole);
+            } else {
+                lines.addAll(List.of(line + ",", "  because " + action.obstacle()));
             }
         }
         return lines;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.cli.status.ClusterStatus.Ending;
 import io.nextval.server.cli.status.ClusterStatus.Event;
 import io.nextval.server.cli.status.ClusterStatus.Member;
+import io.nextval.server.monitoring.clusterstatus.ActionStatus;
+import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,54 @@ class StatusTextTest {
     }
 
     @Test
+    void mergesEqualActionsAndStaysHealthy() {
+        ClusterStatus base = Examples.limping();
+        List<ActionStatus> actions = new ArrayList<>();
+        actions.add(new ActionStatus(0, "n1", "groups", "add group 6", "it is wanted", ""));
+        for (int group : List.of(0, 1, 3)) {
+            actions.add(
+                    new ActionStatus(
+                            group,
+                            "n" + group,
+                            "leadership",
+                            "transfer",
+                            "zone \033[2J",
+                            "n2 is down"));
+        }
+        actions.add(
+                new ActionStatus(2, "n1", "leadership", "transfer", "zone \033[2J", "n3 is slow"));
+        ClusterStatus status =
+                new ClusterStatus(
+                        base.cluster(),
+                        "n1",
+                        base.nodes(),
+                        base.groups(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        ClusterStatus.Moves.NONE,
+                        new PlannerStatus("a\nb", List.of(4, 5), actions));
+
+        assertThat(status.well()).isTrue();
+        assertThat(StatusText.of(status))
+                .endsWith(
+                        "the leader zone is a?b",
+                        "groups 4, 5 are spare: they need no slots",
+                        "",
+                        "blocked in the catalog and groups 1, 3: transfer (zone ?[2J), because n2 is down",
+                        "blocked in group 2: transfer (zone ?[2J), because n3 is slow",
+                        "due in the catalog: add group 6 (it is wanted)");
+        assertThat(ScreenText.of(status, "", 70, 50)).contains("  because n2 is down");
+        assertThat(StatusJson.of(status, Instant.EPOCH))
+                .doesNotContain("\033", "\n")
+                .contains(
+                        "\"leader_zone\": \"a\\nb\", \"spare_groups\": [4, 5], \"actions\": [{\"group_id\": 0,"
+                                + " \"node\": \"n1\", \"kind\": \"groups\", \"state\": \"due\","
+                                + " \"action\": \"add group 6\", \"reason\": \"it is wanted\", \"obstacle\": null}");
+    }
+
+    @Test
     void showsMovesAndToleratesAGroupThatIsBeingCreated() {
         ClusterStatus before = Examples.limping();
         List<ClusterStatus.Group> groups = new ArrayList<>(before.groups());
@@ -147,7 +197,8 @@ class StatusTextTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        new ClusterStatus.Moves(2048, "group 2 would exceed its limit on grants"));
+                        new ClusterStatus.Moves(2048, "group 2 would exceed its limit on grants"),
+                        PlannerStatus.NONE);
 
         assertThat(StatusText.of(status))
                 .endsWith(

@@ -6,6 +6,7 @@ import io.nextval.server.state.view.KnownNode;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -42,6 +43,25 @@ public record ClusterReport(
         return Rates.of(seconds);
     }
 
+    /** The actions of all nodes that have answered, by group. */
+    public List<ActionStatus> actions() {
+        return nodes.stream()
+                .flatMap(node -> node.actions().stream())
+                .sorted(Comparator.comparingInt(ActionStatus::group))
+                .toList();
+    }
+
+    /** The actions, with the leader zone and the spare groups. */
+    public PlannerStatus planner() {
+        List<Integer> spare =
+                groups.stream()
+                        .filter(group -> group.isIdleAmong(groups))
+                        .map(GroupReport::group)
+                        .filter(group -> moves.plannedSlotsOf(group) == 0)
+                        .toList();
+        return new PlannerStatus(moves.leaderZone(), spare, actions());
+    }
+
     /** How many more nodes may fail; not for {@link #EMPTY}. */
     public FaultTolerance tolerance() {
         List<String> live = nodes.stream().filter(NodeReport::up).map(NodeReport::id).toList();
@@ -71,6 +91,10 @@ public record ClusterReport(
 
         public String id() {
             return known.record().id();
+        }
+
+        List<ActionStatus> actions() {
+            return nodeStatus == null ? List.of() : nodeStatus.actions();
         }
     }
 

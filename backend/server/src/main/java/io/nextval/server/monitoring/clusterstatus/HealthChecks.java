@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.clusterstatus;
 
 import io.nextval.server.cluster.consistency.Finding;
+import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
@@ -152,13 +153,21 @@ final class HealthChecks {
             }
         }
         if (group.group() != 0 && group.slots() == 0) {
-            add(
-                    Kind.NO_SLOTS,
-                    name,
-                    name + " has no slots yet",
-                    "wait; slots are assigned automatically");
+            add(Kind.NO_SLOTS, name, name + " has no slots yet", bootstrapAdvice(nodes));
         }
         group.followers().forEach(follower -> follower(follower, group));
+    }
+
+    private static String bootstrapAdvice(List<NodeReport> nodes) {
+        return nodes.stream()
+                .flatMap(node -> node.actions().stream())
+                .filter(
+                        action ->
+                                action.blocked()
+                                        && action.kind().equals(Action.Kind.BOOTSTRAP.label()))
+                .map(ActionStatus::obstacle)
+                .findFirst()
+                .orElse("wait; slots are assigned automatically");
     }
 
     private static boolean knowsNoLeader(NodeReport node, int group) {

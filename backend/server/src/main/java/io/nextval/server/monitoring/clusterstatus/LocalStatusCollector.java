@@ -62,7 +62,10 @@ final class LocalStatusCollector {
                 tls.certificateBegan(),
                 view.replicas().stream().map(this::membership).toList(),
                 activityRecorder.seconds(),
-                view.consistency().findings());
+                view.consistency().findings(),
+                view.actions().stream()
+                        .map(action -> ActionStatus.of(view.nodeId(), action))
+                        .toList());
     }
 
     private Membership membership(GroupReplica replica) {

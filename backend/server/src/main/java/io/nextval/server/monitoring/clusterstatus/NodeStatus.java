@@ -17,6 +17,7 @@ import java.util.List;
  * @param groups the node's view of each group, the catalog first
  * @param seconds its activity over the last few minutes, from the last complete second backward
  * @param findings the problems that its consistency check has found
+ * @param actions the actions that its planner has found due or blocked; empty before 0.3.0
  */
 public record NodeStatus(
         String version,
@@ -28,12 +29,14 @@ public record NodeStatus(
         long certificateBegan,
         List<Membership> groups,
         List<ActivitySecond> seconds,
-        List<Finding> findings) {
+        List<Finding> findings,
+        List<ActionStatus> actions) {
 
     public NodeStatus {
         groups = List.copyOf(groups);
         seconds = List.copyOf(seconds);
         findings = List.copyOf(findings);
+        actions = List.copyOf(actions);
     }
 
     /**

@@ -6,6 +6,9 @@ import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
 import io.nextval.server.monitoring.instruments.DurationHistogram;
 
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.List;
  *   group 1 n1 TERM NUMBERS_PER_SECOND       - for no leader
  *   follower n2 heard BEHIND SECONDS         of the group above
  *   finding KIND GROUP TEXT…
+ *   action 1 n1 KIND TEXT REASON OBSTACLE    URL-encoded texts; the obstacle may be empty
  *   second 1200 50000:17 60000:3             numbers, then latency bucket bound:calls
  *   idle 12                                  a run of idle seconds
  * </pre>
@@ -60,6 +64,17 @@ final class NodeStatusCodec {
             }
         }
         node.findings().forEach(f -> line(text, "finding", f.kind().label(), f.group(), f.text()));
+        for (ActionStatus action : node.actions()) {
+            line(
+                    text,
+                    "action",
+                    action.group(),
+                    action.node(),
+                    action.kind(),
+                    encode(action.text()),
+                    encode(action.reason()),
+                    encode(action.obstacle()));
+        }
         int idle = 0;
         for (ActivitySecond second : node.seconds()) {
             if (second.isIdle()) {
@@ -79,6 +94,14 @@ final class NodeStatusCodec {
             text.append(i == 0 ? "" : " ").append(words[i]);
         }
         text.append('\n');
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String decode(String field) {
+        return URLDecoder.decode(field, StandardCharsets.UTF_8);
     }
 
     private static void idle(StringBuilder text, int seconds) {
@@ -129,6 +152,7 @@ final class NodeStatusCodec {
         private final List<Membership> groups = new ArrayList<>();
         private final List<ActivitySecond> seconds = new ArrayList<>();
         private final List<Finding> findings = new ArrayList<>();
+        private final List<ActionStatus> actions = new ArrayList<>();
 
         NodeStatus read(String text) {
             text.lines().forEach(line -> read(line.split(" ", -1)));
@@ -142,7 +166,8 @@ final class NodeStatusCodec {
                     certificateBegan,
                     groups,
                     seconds,
-                    findings);
+                    findings,
+                    actions);
         }
 
         private void read(String[] words) {
@@ -168,6 +193,7 @@ final class NodeStatusCodec {
                                         List.of()));
                 case "follower" -> follower(words);
                 case "finding" -> finding(words);
+                case "action" -> actions.add(action(words));
                 case "second" -> add(second(words), 1);
                 case "idle" -> add(ActivitySecond.IDLE, Integer.parseInt(words[1]));
                 default -> {
@@ -183,6 +209,16 @@ final class NodeStatusCodec {
                     findings.add(new Finding(kind, Integer.parseInt(words[2]), text));
                 }
             }
+        }
+
+        private static ActionStatus action(String[] words) {
+            return new ActionStatus(
+                    Integer.parseInt(words[1]),
+                    words[2],
+                    words[3],
+                    decode(words[4]),
+                    decode(words[5]),
+                    decode(words[6]));
         }
 
         private void follower(String[] words) {

@@ -11,6 +11,7 @@ import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus;
+import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
 import io.nextval.server.monitoring.clusterstatus.Problem;
 import io.nextval.server.monitoring.clusterstatus.Rates;
 import io.nextval.server.monitoring.instruments.Events.Event;
@@ -41,6 +42,7 @@ final class ClusterData {
             List<Event> events,
             String user,
             Actor actor) {
+        PlannerStatus planner = report.planner();
         Json.Fields fields =
                 json -> {
                     json.writeStringField("by", report.by());
@@ -56,13 +58,15 @@ final class ClusterData {
                             "problems",
                             report.problems(),
                             (out, p) -> problem(out, p, actor));
+                    strings(json, "notes", planner.notes());
+                    objects(json, "actions", planner.summaries(), ClusterData::action);
                     objects(json, "nearEnds", nearEnds, ClusterData::nearEnd);
                     objects(json, "nodes", report.nodes(), ClusterData::node);
                     objects(
                             json,
                             "groups",
                             report.groups(),
-                            (out, group) -> group(out, group, report));
+                            (out, group) -> group(out, group, report, planner));
                     rates(json, report.now());
                     seconds(json, report.seconds());
                     objects(json, "events", events, ClusterData::event);
@@ -93,6 +97,13 @@ final class ClusterData {
         json.writeStringField("text", problem.textFor(info -> SequenceData.mayRead(actor, info)));
         json.writeStringField(
                 "advice", problem.adviceFor(info -> SequenceData.mayRead(actor, info)));
+    }
+
+    private static void action(JsonGenerator json, PlannerStatus.Summary action)
+            throws IOException {
+        json.writeStringField("heading", action.heading());
+        json.writeStringField("text", action.text());
+        json.writeStringField("obstacle", action.obstacle());
     }
 
     private static void nearEnd(JsonGenerator json, SequenceInfo info) throws IOException {
@@ -128,12 +139,14 @@ final class ClusterData {
         json.writeNumberField("diskFree", status == null ? -1 : status.diskFree());
     }
 
-    private static void group(JsonGenerator json, GroupReport group, ClusterReport report)
+    private static void group(
+            JsonGenerator json, GroupReport group, ClusterReport report, PlannerStatus planner)
             throws IOException {
         json.writeNumberField("group", group.group());
         json.writeStringField("leader", group.leader());
         json.writeNumberField("slots", group.slots());
         json.writeBooleanField("idle", group.isIdleAmong(report.groups()));
+        json.writeBooleanField("spare", planner.spareGroups().contains(group.group()));
         strings(json, "members", group.members());
         strings(json, "learners", group.learners());
         json.writeNumberField("rate", group.numbersPerSecond());

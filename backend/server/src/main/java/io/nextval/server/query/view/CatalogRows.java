@@ -91,7 +91,7 @@ public final class CatalogRows {
             case PLACEMENT -> MoveRows.placement(data.catalog().moves()).iterator();
             case SETTINGS -> data.settings().stream().map(s -> setting(s, session)).iterator();
             case EVENTS -> data.events().stream().map(StatusRows::event).iterator();
-            case ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->
+            case ACTIONS, ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->
                     StatusRows.of(view, data.report(), run.session().actor()).iterator();
             case DUMP_CATALOG, DUMP_SEQUENCES -> DumpRows.of(view, run).iterator();
             default -> PgRows.of(view, run).iterator();

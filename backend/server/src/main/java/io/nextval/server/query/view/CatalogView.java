@@ -128,7 +128,7 @@ public enum CatalogView {
             "nextval",
             Fill.HINTS,
             "group_id int4, kind text, leader text, members text, slots int4, planned_slots int4,"
-                    + " state text"),
+                    + " state text, leader_zone text"),
     ACTIVITY(
             "nextval",
             Fill.FIGURES,
@@ -174,7 +174,12 @@ public enum CatalogView {
             "nextval",
             Fill.CATALOG,
             "wanted_groups int4, groups_fixed bool, leader_zone text, committed_transfers int8,"
-                    + " finished_transfers int8");
+                    + " finished_transfers int8"),
+    ACTIONS(
+            "nextval",
+            Fill.FIGURES,
+            "group_id int4, node text, kind text, state text, action text, reason text,"
+                    + " obstacle text");
 
     /** What must be read before a view can be filled. */
     public enum Fill {

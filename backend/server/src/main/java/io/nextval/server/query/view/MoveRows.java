@@ -36,7 +36,8 @@ final class MoveRows {
                 String.join(", ", group.members()),
                 slots,
                 planned,
-                state);
+                state,
+                CatalogRows.known(progress.leaderZone()));
     }
 
     /** The rows of {@code nextval.moves}, in the order in which the moves happen. */

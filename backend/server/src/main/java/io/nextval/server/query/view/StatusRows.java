@@ -1,5 +1,6 @@
 package io.nextval.server.query.view;
 
+import io.nextval.server.monitoring.clusterstatus.ActionStatus;
 import io.nextval.server.monitoring.clusterstatus.ActivitySecond;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport;
 import io.nextval.server.monitoring.clusterstatus.ClusterReport.GroupReport;
@@ -28,6 +29,7 @@ final class StatusRows {
 
     static Stream<@Nullable Object[]> of(CatalogView view, ClusterReport report, Actor actor) {
         return switch (view) {
+            case ACTIONS -> report.actions().stream().map(StatusRows::action);
             case ACTIVITY -> report.nodes().stream().map(StatusRows::node);
             case ACTIVITY_HISTORY ->
                     IntStream.range(0, report.seconds().size())
@@ -36,6 +38,17 @@ final class StatusRows {
             case PROBLEMS -> report.problems().stream().map(p -> problem(p, actor));
             default -> throw new IllegalArgumentException(view.viewName());
         };
+    }
+
+    private static @Nullable Object[] action(ActionStatus action) {
+        return row(
+                (long) action.group(),
+                action.node(),
+                action.kind(),
+                action.state(),
+                action.text(),
+                action.reason(),
+                CatalogRows.known(action.obstacle()));
     }
 
     private static @Nullable Object[] problem(Problem problem, Actor actor) {

@@ -104,6 +104,7 @@ async function lookAtCluster() {
     showVerdict();
     showRates();
     showNodes();
+    showActions();
     showEvents();
   } catch (problem) {
     showStale(problem);
@@ -359,7 +360,7 @@ function showNodes() {
     th.className = name === 'Clients' || name === 'Disk free' ? 'number' : '';
     set(th.children[0], name);
     set(th.children[1], !group?.group ? ''
-        : group.idle ? 'no slots' : `${many(group.slots, 'slot')} · ${rate(group.rate)}/s`);
+        : group.spare ? 'spare' : group.idle ? 'no slots' : `${many(group.slots, 'slot')} · ${rate(group.rate)}/s`);
   });
   fill($('nodes').tBodies[0], nodes, () => make('tr'), (row, node) => {
     const facts = [node.address, node.zone && `zone ${node.zone}`,
@@ -373,6 +374,16 @@ function showNodes() {
       cell(row, i + 3, `part ${state}`, text, `${head[i + 3]} `);
     });
     while (row.children.length > head.length) row.lastElementChild.remove();
+  });
+}
+
+function showActions() {
+  fill($('notes'), cluster.notes, () => make('li'), (li, note) => set(li, capital(note)));
+  $('planned').hidden = !cluster.actions.length;
+  fill($('actions'), cluster.actions, () => make('li'), (li, action) => {
+    li.className = action.obstacle ? 'blocked' : '';
+    parts(li, {b: capital(action.heading),
+      span: `: ${action.text}${action.obstacle && `, because ${action.obstacle}`}`});
   });
 }
 

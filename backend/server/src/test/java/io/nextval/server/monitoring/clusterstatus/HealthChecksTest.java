@@ -42,7 +42,8 @@ class HealthChecksTest {
                 NOW.getEpochSecond() - DAY * 300,
                 List.of(new Membership(1, leader, 1, 0, List.of())),
                 List.of(),
-                List.of(findings));
+                List.of(findings),
+                List.of());
     }
 
     private static NodeReport healthy(String id) {
@@ -128,12 +129,40 @@ class HealthChecksTest {
     private static List<String> certificate(long ends, long began) {
         NodeStatus nodeStatus =
                 new NodeStatus(
-                        "0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of(), List.of());
+                        "0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of(), List.of(),
+                        List.of());
         return problems(List.of(node("n1", true, nodeStatus)));
     }
 
     private static List<String> certificate(long seconds) {
         return problems(List.of(node("n1", true, nodeStatus("n1", GB * 100, GB * 100, seconds))));
+    }
+
+    @Test
+    void givesTheObstacleOfABlockedBootstrapAsAdvice() {
+        assertThat(noSlotsAdvice("bootstrap", "start n3")).isEqualTo("start n3");
+        assertThat(noSlotsAdvice("bootstrap", "")).startsWith("wait;");
+        assertThat(noSlotsAdvice("leadership", "start n3")).startsWith("wait;");
+    }
+
+    private static String noSlotsAdvice(String kind, String obstacle) {
+        ActionStatus action = new ActionStatus(0, "n1", kind, "act", "reason", obstacle);
+        NodeStatus status =
+                new NodeStatus(
+                        "0.3.0",
+                        1,
+                        -1,
+                        -1,
+                        false,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(action));
+        return HealthChecks.of(List.of(node("n1", true, status)), List.of(group("n1", 0)), NOW)
+                .get(0)
+                .advice();
     }
 
     @Test

@@ -45,7 +45,16 @@ class NodeStatusCodecTest {
                                 ActivitySecond.IDLE,
                                 ActivitySecond.IDLE,
                                 second(1, BUCKETS - 1, 1)),
-                        List.of(new Finding(Finding.Kind.TWO_LEADERS, 1, "in several words")));
+                        List.of(new Finding(Finding.Kind.TWO_LEADERS, 1, "in several words")),
+                        List.of(
+                                new ActionStatus(
+                                        1,
+                                        "n1",
+                                        "new_kind",
+                                        "a b+c %zz",
+                                        "zone \"é😀\"\r\nidle 3",
+                                        " - "),
+                                new ActionStatus(0, "n1", "slots", "move slots", "", "")));
 
         NodeStatus read = NodeStatusCodec.parse(NodeStatusCodec.of("n1", said));
 
@@ -57,10 +66,12 @@ class NodeStatusCodecTest {
     void skipsWhatLaterVersionsAdd() throws IOException {
         NodeStatus read =
                 NodeStatusCodec.parse(
-                        "weather fine\nfinding new_kind 1 text\nversion 9.0 beta\ngroup 1 n1 2 3.5 more\nsecond 5 51000:2\n");
+                        "weather fine\nfinding new_kind 1 text\nversion 9.0 beta\ngroup 1 n1 2 3.5 more\nsecond 5 51000:2\n"
+                                + "action 1 n1 k a b  more\n");
 
         assertThat(read.version()).isEqualTo("9.0");
         assertThat(read.findings()).isEmpty();
+        assertThat(read.actions()).containsExactly(new ActionStatus(1, "n1", "k", "a", "b", ""));
         assertThat(read.diskFree()).isEqualTo(-1);
         assertThat(read.groups()).containsExactly(new Membership(1, "n1", 2, 3.5, List.of()));
         assertThat(read.seconds().get(0).calls()).isEqualTo(2);
@@ -69,7 +80,13 @@ class NodeStatusCodecTest {
 
     @Test
     void refusesWhatIsNoneOfThis() {
-        for (String text : List.of("disk full", "follower n1 heard 1 1", "second 5 x", "group")) {
+        for (String text :
+                List.of(
+                        "disk full",
+                        "follower n1 heard 1 1",
+                        "second 5 x",
+                        "group",
+                        "action 1 n1")) {
             assertThatThrownBy(() -> NodeStatusCodec.parse(text)).isInstanceOf(IOException.class);
         }
     }
