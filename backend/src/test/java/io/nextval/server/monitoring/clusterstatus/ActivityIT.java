@@ -125,7 +125,7 @@ class ActivityIT {
         rows(connection, "ALTER CLUSTER SET LEADER ZONE 'east'");
         String blocked =
                 "SELECT group_id FROM nextval.actions WHERE kind = 'leadership' AND state = 'blocked'"
-                        + " AND reason LIKE '%outside the leader zone' AND obstacle IS NOT NULL";
+                        + " AND reason LIKE '%outside the leader zone' AND obstacle LIKE '%n3 does not answer'";
         await().atMost(LIMIT)
                 .untilAsserted(
                         () ->
