@@ -175,6 +175,19 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <id>test-helper-resources</id>
+            <goals>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>src/test-helpers/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

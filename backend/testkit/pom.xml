@@ -70,6 +70,19 @@
               </sources>
             </configuration>
           </execution>
+          <execution>
+            <id>test-helper-resources</id>
+            <goals>
+              <goal>add-resource</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>../../jdbc-driver/src/test-helpers/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.testkit.Installation;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.Sql;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -107,7 +108,7 @@ final class LoggingFaultIT {
         logToFiles();
         Files.writeString(logs, "no directory");
         Process server = start();
-        assertThat(server.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.waitFor(Timeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         assertThat(server.exitValue()).isEqualTo(2);
         assertThat(err())
                 .content()

@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.testkit.Distribution;
+import io.nextval.timeouts.Timeouts;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,7 +76,7 @@ final class NextvalCommand implements AutoCloseable {
     }
 
     int awaitExit() throws InterruptedException, IOException {
-        if (!process.waitFor(300, TimeUnit.SECONDS)) {
+        if (!process.waitFor(Timeouts.seconds(300), TimeUnit.SECONDS)) {
             throw new IllegalStateException("still running; it printed\n" + out() + err());
         }
         return process.exitValue();

@@ -11,6 +11,7 @@ import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Slots;
 import io.nextval.testkit.Waits;
+import io.nextval.timeouts.Timeouts;
 import io.nextval.wire.SlotRun;
 import io.nextval.wire.Ticket;
 
@@ -109,7 +110,7 @@ class HeldStatementsIT {
                 }
             }
             assertThat(held.isDone()).isFalse();
-            held.get(60, TimeUnit.SECONDS);
+            held.get(Timeouts.seconds(60), TimeUnit.SECONDS);
         }
     }
 
@@ -147,11 +148,11 @@ class HeldStatementsIT {
         GroupReplica replica = replica(node, "app", "a");
         Answer registered =
                 replica.submit(new RegisterClientCommand(0, UUID.randomUUID()))
-                        .get(30, TimeUnit.SECONDS);
+                        .get(Timeouts.seconds(30), TimeUnit.SECONDS);
         long registration = ((Answer.Registered) registered).registration();
         Command reserve =
                 new ReserveCommand(new Ticket(registration, 1, 1), "app", "a", 100, validMillis);
-        Answer answer = replica.submit(reserve).get(30, TimeUnit.SECONDS);
+        Answer answer = replica.submit(reserve).get(Timeouts.seconds(30), TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Reserved.class);
         assertThat(((Answer.Reserved) answer).validMillis()).isEqualTo(validMillis);
     }

@@ -1,7 +1,6 @@
 package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Extended;
@@ -10,6 +9,7 @@ import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +37,8 @@ final class NameServerFaultIT {
     /** What a JVM keeps an address for if it is told nothing else, less the time of a start. */
     private static final Duration BEFORE_A_JVM_ASKS_AGAIN = Duration.ofSeconds(20);
 
+    private static final Duration START_LIMIT = Timeouts.scaled(Duration.ofMinutes(1));
+
     @RegisterExtension final Clusters clusters = new Clusters();
 
     private final Path directory = clusters.newDirectory();
@@ -58,7 +60,7 @@ final class NameServerFaultIT {
         try (SteadyCaller caller = new SteadyCaller(url, "orders")) {
             caller.awaitAnswers(500);
         }
-        nodes.subList(0, 2).forEach(node -> awaitReady(node, Duration.ofMinutes(1)));
+        nodes.subList(0, 2).forEach(node -> awaitReady(node, START_LIMIT));
     }
 
     @Test
@@ -88,7 +90,7 @@ final class NameServerFaultIT {
                 all.stream()
                         .map(each -> clusters.launch(each, arguments(each, all), options))
                         .toList();
-        nodes.forEach(node -> awaitReady(node, Duration.ofMinutes(1)));
+        nodes.forEach(node -> awaitReady(node, START_LIMIT));
         return nodes;
     }
 
@@ -100,8 +102,7 @@ final class NameServerFaultIT {
     }
 
     private static void awaitReady(NodeProcess node, Duration limit) {
-        await(node.id() + " is ready")
-                .atMost(limit)
+        Timeouts.awaitWithin(limit, node.id() + " is ready")
                 .ignoreException(UncheckedIOException.class)
                 .until(() -> Health.of(node).status() == 200);
     }

@@ -1,5 +1,7 @@
 package io.nextval.server.fault;
 
+import static io.nextval.timeouts.Timeouts.awaitWithin;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
@@ -95,8 +97,7 @@ class NoQuorumFaultIT {
 
     /** Soon it is not ready, answers that quickly, and names nobody who leads. */
     private static void assertKnowsThatItIsAlone(NodeProcess node) {
-        await("not ready")
-                .atMost(Duration.ofSeconds(5))
+        awaitWithin(Duration.ofSeconds(5), "not ready")
                 .untilAsserted(
                         () ->
                                 assertThat(Health.of(node))
@@ -104,8 +105,7 @@ class NoQuorumFaultIT {
                                         .extracting(Health::text, STRING)
                                         .contains("the catalog", "group 1", "group 2", "group 3"));
         assertThat(Health.of(node).taken()).isLessThan(Duration.ofSeconds(2));
-        await("no leader is named")
-                .atMost(Duration.ofSeconds(10))
+        awaitWithin(Duration.ofSeconds(10), "no leader is named")
                 .untilAsserted(
                         () ->
                                 assertThat(TestCluster.topology(node).orElseThrow().groups())

@@ -2,6 +2,8 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.timeouts.Timeouts;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -104,7 +106,7 @@ final class OperatedMachine implements AutoCloseable {
                 "PATH",
                 root.resolve("tools") + ":" + file("/usr/local/bin") + ":" + System.getenv("PATH"));
         Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-        if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!process.waitFor(Timeouts.scaled(LIMIT).toMillis(), TimeUnit.MILLISECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
             throw new IllegalStateException(

@@ -1,7 +1,8 @@
 package io.nextval.server.fault;
 
+import static io.nextval.timeouts.Timeouts.awaitWithin;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.soak.testbed.Equipment;
@@ -61,8 +62,7 @@ class PartialPartitionFaultIT {
                     bed.network().link(other, leader),
                     bed.network().link(leader, other));
 
-            await("both of its groups have moved")
-                    .atMost(Duration.ofSeconds(15))
+            awaitWithin(Duration.ofSeconds(15), "both of its groups have moved")
                     .until(
                             () ->
                                     Stream.of(0, 3)

@@ -9,6 +9,7 @@ import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ class PostgresFaultIT {
             await().atMost(Duration.ofSeconds(60)).until(() -> Files.size(output) > 100);
             leader.kill();
             assertThat(Files.readAllLines(output)).hasSizeLessThan(NUMBERS);
-            assertThat(psql.waitFor(120, TimeUnit.SECONDS)).isTrue();
+            assertThat(psql.waitFor(Timeouts.seconds(120), TimeUnit.SECONDS)).isTrue();
         } finally {
             psql.destroyForcibly();
         }

@@ -11,6 +11,7 @@ import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
 import io.nextval.testkit.Distribution;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,7 @@ final class ScheduledBackupIT {
         variables.forEach((name, value) -> builder.environment().put(name, placed(value)));
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(100, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(Timeouts.seconds(100), TimeUnit.SECONDS)).isTrue();
             return process.exitValue() + " " + Files.readString(output);
         } finally {
             process.destroyForcibly();

@@ -1,5 +1,7 @@
 package io.nextval.testkit;
 
+import io.nextval.timeouts.Timeouts;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Has {@code nextval prepare} run in a distribution before the first test starts a node of it. */
 final class ClassArchive {
-    private static final long LIMIT_MINUTES = 4;
+    private static final long LIMIT_SECONDS = 240;
 
     private ClassArchive() {}
 
@@ -36,7 +38,7 @@ final class ClassArchive {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.start();
         Leftovers.watch(process);
-        if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
+        if (!process.waitFor(Timeouts.seconds(LIMIT_SECONDS), TimeUnit.SECONDS)) {
             process.destroyForcibly().waitFor();
         }
     }

@@ -1,5 +1,7 @@
 package io.nextval.testkit;
 
+import io.nextval.timeouts.Timeouts;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,10 +72,10 @@ public final class ClientProcess implements AutoCloseable {
     public int end() {
         try {
             process.getOutputStream().close();
-            if (!process.waitFor(90, TimeUnit.SECONDS)) {
+            if (!process.waitFor(Timeouts.seconds(90), TimeUnit.SECONDS)) {
                 throw new IllegalStateException("has not ended although its input has");
             }
-            reader.join(TimeUnit.SECONDS.toMillis(20));
+            reader.join(TimeUnit.SECONDS.toMillis(Timeouts.seconds(20)));
             return process.exitValue();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,7 @@
 package io.nextval.testkit;
 
+import io.nextval.timeouts.Timeouts;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,9 +62,9 @@ public final class NextvalScript {
     }
 
     private static int ended(Process process, Duration limit) throws InterruptedException {
-        if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!process.waitFor(Timeouts.scaled(limit).toMillis(), TimeUnit.MILLISECONDS)) {
             process.destroyForcibly();
-            throw new IllegalStateException("has not ended within " + limit);
+            throw new IllegalStateException("has not ended within " + Timeouts.scaled(limit));
         }
         return process.exitValue();
     }

@@ -1,5 +1,7 @@
 package io.nextval.testkit;
 
+import io.nextval.timeouts.Timeouts;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
@@ -83,12 +85,12 @@ public final class NodeProcess {
         return awaitExit(Duration.ofSeconds(60));
     }
 
-    /** Waits until the process has ended by itself, and returns the exit code. */
+    /** Waits until the process has ended by itself, and returns the exit code. Scales the limit. */
     public int awaitExit(Duration limit) {
         try {
-            if (!process().waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process().waitFor(Timeouts.scaled(limit).toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException(
-                        id() + " has not ended within " + limit + "\n" + tail(60));
+                        id() + " has not ended within " + Timeouts.scaled(limit) + "\n" + tail(60));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

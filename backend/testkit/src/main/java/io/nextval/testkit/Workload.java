@@ -3,6 +3,7 @@ package io.nextval.testkit;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.history.HistoryRecorder;
+import io.nextval.timeouts.Timeouts;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -86,7 +87,7 @@ public final class Workload implements AutoCloseable {
     /** Lets every thread finish its call, and waits for that. */
     public void stop() {
         stopped = true;
-        long deadline = System.nanoTime() + PROGRESS_LIMIT.toNanos();
+        long deadline = System.nanoTime() + Timeouts.scaled(PROGRESS_LIMIT).toNanos();
         for (Thread thread : threads) {
             try {
                 long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());

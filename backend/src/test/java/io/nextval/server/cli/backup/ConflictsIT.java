@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.nextval.testkit.Sql;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -112,7 +113,7 @@ final class ConflictsIT {
                 Run.of(
                         Stream.concat(Stream.of(args), Stream.of(pipe.toString()))
                                 .toArray(String[]::new));
-        assertThat(writer).as(run.err()).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(writer).as(run.err()).succeedsWithin(Timeouts.scaled(Duration.ofSeconds(30)));
         return run;
     }
 

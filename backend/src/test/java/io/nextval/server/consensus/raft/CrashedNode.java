@@ -16,6 +16,7 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.SimulatedDisk;
 import io.nextval.testkit.Sql;
+import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -168,7 +169,7 @@ final class CrashedNode {
         }
         return ((RaftServerAsynchronousProtocol) member)
                 .appendEntriesAsync(request.build())
-                .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+                .get(Timeouts.scaled(LIMIT).toSeconds(), TimeUnit.SECONDS);
     }
 
     /** The first node runs on what it had at the moment of the crash. */

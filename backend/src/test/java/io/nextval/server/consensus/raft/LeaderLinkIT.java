@@ -10,6 +10,7 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
+import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -88,14 +89,14 @@ class LeaderLinkIT {
                 try (LeaderLink link = link(replica)) {
                     assertThat(link.send(new BarrierCommand(1, 1), peers, known))
                             .as("if the leader is believed to be '%s'", known)
-                            .succeedsWithin(Duration.ofSeconds(20))
+                            .succeedsWithin(Timeouts.scaled(Duration.ofSeconds(20)))
                             .isInstanceOf(Answer.Done.class);
                 }
             }
             try (LeaderLink link = link(replica)) {
                 assertThat(link.send(new BarrierCommand(1, 2), peers.subList(1, 3), ""))
                         .as("if all voters hang")
-                        .failsWithin(Duration.ofSeconds(20))
+                        .failsWithin(Timeouts.scaled(Duration.ofSeconds(20)))
                         .withThrowableThat()
                         .withCauseInstanceOf(GroupUnavailableException.class);
             }

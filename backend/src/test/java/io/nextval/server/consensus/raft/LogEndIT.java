@@ -9,6 +9,7 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
+import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -129,7 +130,7 @@ class LogEndIT {
                 .until(replica::leading);
         Answer answer =
                 replica.submit(new RegisterClientCommand(0, UUID.randomUUID()))
-                        .get(20, TimeUnit.SECONDS);
+                        .get(Timeouts.seconds(20), TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Registered.class);
         return Objects.requireNonNull(replica.machine());
     }

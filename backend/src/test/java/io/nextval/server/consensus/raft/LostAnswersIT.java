@@ -11,6 +11,7 @@ import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
 import io.nextval.testkit.Waits;
+import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -219,7 +220,7 @@ class LostAnswersIT {
         Answer answer =
                 replica(leader)
                         .submit(new RegisterClientCommand(0, UUID.randomUUID()))
-                        .get(20, TimeUnit.SECONDS);
+                        .get(Timeouts.seconds(20), TimeUnit.SECONDS);
         assertThat(answer).isInstanceOf(Answer.Registered.class);
         return lastIndex(division(leader));
     }

@@ -9,6 +9,7 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.PeerPort;
 import io.nextval.server.security.tls.ServerTls;
 import io.nextval.server.state.Answer;
+import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class OrderedSnapshotIT {
             for (int i = 1; i <= 4; i++) {
                 Answer answer =
                         replica.submit(new RegisterClientCommand(0, UUID.randomUUID()))
-                                .get(20, TimeUnit.SECONDS);
+                                .get(Timeouts.seconds(20), TimeUnit.SECONDS);
                 assertThat(answer).isInstanceOf(Answer.Registered.class);
                 long applied = machine.getLastAppliedTermIndex().getIndex();
 

@@ -15,6 +15,7 @@ import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,7 +70,7 @@ final class GatewayIT {
                                 }
                             }
                         })
-                .get(30, TimeUnit.SECONDS);
+                .get(Timeouts.seconds(30), TimeUnit.SECONDS);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.testkit.Sql;
+import io.nextval.timeouts.Timeouts;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -264,7 +265,7 @@ final class NextcodeIT {
                         .redirectOutput(output.toFile())
                         .start();
         try {
-            assertThat(psql.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(psql.waitFor(Timeouts.seconds(60), TimeUnit.SECONDS)).isTrue();
         } finally {
             psql.destroyForcibly();
         }

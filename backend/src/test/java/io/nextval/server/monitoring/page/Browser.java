@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.page;
 
 import io.nextval.testkit.FreePorts;
+import io.nextval.timeouts.Timeouts;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
@@ -234,7 +235,8 @@ final class Browser implements AutoCloseable {
     public void close() {
         try {
             HttpRequest end = HttpRequest.newBuilder(URI.create(session)).DELETE().build();
-            client.sendAsync(end, BodyHandlers.discarding()).get(30, TimeUnit.SECONDS);
+            client.sendAsync(end, BodyHandlers.discarding())
+                    .get(Timeouts.seconds(30), TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

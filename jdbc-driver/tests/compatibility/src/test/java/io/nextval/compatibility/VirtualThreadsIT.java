@@ -3,6 +3,8 @@ package io.nextval.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.nextval.timeouts.Timeouts;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,7 +58,9 @@ final class VirtualThreadsIT {
                         .redirectOutput(output)
                         .start();
         try {
-            assertThat(process.waitFor(240, TimeUnit.SECONDS)).as("has ended").isTrue();
+            assertThat(process.waitFor(Timeouts.seconds(240), TimeUnit.SECONDS))
+                    .as("has ended")
+                    .isTrue();
             assertThat(process.exitValue()).as(Files.readString(output.toPath())).isZero();
         } finally {
             process.destroyForcibly();

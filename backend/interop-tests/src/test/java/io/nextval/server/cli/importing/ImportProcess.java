@@ -1,5 +1,7 @@
 package io.nextval.server.cli.importing;
 
+import io.nextval.timeouts.Timeouts;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
@@ -57,7 +59,7 @@ final class ImportProcess implements AutoCloseable {
     }
 
     ImportRun awaitEnd() throws IOException, InterruptedException {
-        if (!process.waitFor(120, TimeUnit.SECONDS)) {
+        if (!process.waitFor(Timeouts.seconds(120), TimeUnit.SECONDS)) {
             throw new IllegalStateException("the import still runs");
         }
         return new ImportRun(process.exitValue(), Files.readString(out), Files.readString(err));

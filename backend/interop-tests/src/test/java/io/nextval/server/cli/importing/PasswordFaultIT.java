@@ -9,6 +9,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -214,7 +215,8 @@ final class PasswordFaultIT {
         }
 
         int awaitExit() throws InterruptedException {
-            assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(Timeouts.scaled(PATIENCE).toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             return process.exitValue();
         }
 

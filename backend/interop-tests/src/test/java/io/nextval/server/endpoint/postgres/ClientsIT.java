@@ -8,6 +8,7 @@ import io.nextval.server.config.Auth;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.testkit.FreePorts;
+import io.nextval.timeouts.Timeouts;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -157,7 +158,7 @@ final class ClientsIT {
         String modules = System.getProperty("nextval.node.modules", "/usr/share/nodejs");
         environment.put("NODE_PATH", modules);
         Process process = builder.start();
-        if (!process.waitFor(120, TimeUnit.SECONDS)) {
+        if (!process.waitFor(Timeouts.seconds(120), TimeUnit.SECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.fixtures.ThreeNodes;
 import io.nextval.testkit.Waits;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ final class LostMajorityIT {
             int tooMany = 0;
             int unknown = 0;
             for (CompletableFuture<HttpResponse<String>> each : calls) {
-                HttpResponse<String> answer = each.get(60, TimeUnit.SECONDS);
+                HttpResponse<String> answer = each.get(Timeouts.seconds(60), TimeUnit.SECONDS);
                 description.check("POST", answer);
                 if (answer.statusCode() == 200) {
                     continue; // before the majority was lost
@@ -84,7 +85,7 @@ final class LostMajorityIT {
                         () -> calls.add(caller.begin("POST", NEXT)), 0, 50, TimeUnit.MILLISECONDS);
         work.run();
         thread.shutdown();
-        assertThat(thread.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(thread.awaitTermination(Timeouts.seconds(10), TimeUnit.SECONDS)).isTrue();
         return calls;
     }
 }

@@ -8,6 +8,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.TlsConfig;
 import io.nextval.server.node.Node;
+import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -491,7 +492,8 @@ final class SequenceApiIT {
                         .toList();
         List<Long> numbers = new ArrayList<>();
         for (CompletableFuture<HttpResponse<String>> each : calls) {
-            numbers.add(Long.valueOf(each.get(60, TimeUnit.SECONDS).body().strip()));
+            numbers.add(
+                    Long.valueOf(each.get(Timeouts.seconds(60), TimeUnit.SECONDS).body().strip()));
         }
         assertThat(numbers)
                 .containsExactlyInAnyOrderElementsOf(

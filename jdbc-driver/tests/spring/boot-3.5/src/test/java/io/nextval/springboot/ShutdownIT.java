@@ -3,6 +3,8 @@ package io.nextval.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.timeouts.Timeouts;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -30,12 +32,12 @@ final class ShutdownIT {
                         "spring.sql.init.schema-locations=classpath:sequences.sql");
         SlowController controller = context.getBean(SlowController.class);
         CompletableFuture<HttpResponse<String>> answer = new Web(context).begin("/slow");
-        assertThat(controller.entered.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(controller.entered.await(Timeouts.seconds(30), TimeUnit.SECONDS)).isTrue();
         Thread closing = new Thread(context::close, "closing");
         closing.start();
         await("the shutdown").until(() -> context.isClosed() || !context.isActive());
         controller.go.countDown();
-        assertThat(answer.get(30, TimeUnit.SECONDS).body()).isEqualTo("1");
+        assertThat(answer.get(Timeouts.seconds(30), TimeUnit.SECONDS).body()).isEqualTo("1");
         closing.join();
         assertThat(context.isActive()).isFalse();
     }
