@@ -16,6 +16,7 @@ import io.nextval.wire.Notice;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,6 +35,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Callers that ask at the same time share requests, and each gets exactly one value. */
 @Timeout(60)
+@Tag("thorough")
 class CombiningTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
     private static final int MOMENTS = 400_000;

@@ -7,6 +7,7 @@ import io.nextval.client.ScriptedNode.Obey;
 import io.nextval.wire.Granted;
 import io.nextval.wire.Next;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
  * nodes pause and restart. No caller sees an error, and every number is issued once.
  */
 @Timeout(120)
+@Tag("thorough")
 class DisturbedClusterTest {
     private static final long SECONDS_60 = TimeUnit.SECONDS.toNanos(60);
     private static final int THREADS = 24;

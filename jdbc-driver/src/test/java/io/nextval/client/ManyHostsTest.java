@@ -12,6 +12,7 @@ import io.nextval.client.tls.TlsSettings;
 import io.nextval.wire.Next;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import java.util.concurrent.locks.LockSupport;
  * host to time out.
  */
 @Timeout(120)
+@Tag("thorough")
 class ManyHostsTest {
     private static final int ATTEMPT_MILLIS = 600_000;
 

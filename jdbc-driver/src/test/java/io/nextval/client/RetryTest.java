@@ -24,6 +24,7 @@ import io.nextval.wire.SetValue;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A call is retried with the same request id until it has a definite response or times out. */
 @Timeout(60)
+@Tag("thorough")
 class RetryTest {
     private static final long SECONDS_20 = TimeUnit.SECONDS.toNanos(20);
     private static final long MILLIS_1500 = TimeUnit.MILLISECONDS.toNanos(1_500);

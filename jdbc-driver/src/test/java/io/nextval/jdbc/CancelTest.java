@@ -16,6 +16,7 @@ import io.nextval.wire.SetValue;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Cancelling and timing out statements, wherever they wait. */
 @Timeout(60)
+@Tag("thorough")
 class CancelTest {
     private final SqlProbe sql = new SqlProbe();
     private final ExecutorService threads = Executors.newCachedThreadPool();

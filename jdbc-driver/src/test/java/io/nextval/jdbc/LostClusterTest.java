@@ -6,6 +6,7 @@ import io.nextval.client.ScriptedCluster;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Opening connections while an application runs whose cluster cannot be reached. */
 @Timeout(60)
+@Tag("thorough")
 final class LostClusterTest {
     private final ScriptedCluster cluster = new ScriptedCluster(2);
     private final ExecutorService threads = Executors.newCachedThreadPool();

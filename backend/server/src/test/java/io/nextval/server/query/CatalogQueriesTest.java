@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 @Timeout(120)
+@Tag("thorough")
 final class CatalogQueriesTest {
     private static final int DIFFERENT_QUERIES = 2_000;
     private static final int LATE_CLASSES_MAX = 50;
@@ -224,7 +225,6 @@ final class CatalogQueriesTest {
     }
 
     @Test
-    @Tag("thorough")
     void endsQueriesThatRunForTooLong() throws Exception {
         long begin = System.nanoTime();
         String wide = "information_schema.columns ";

@@ -10,6 +10,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AfterContainer;
 
+import org.junit.jupiter.api.Tag;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +23,7 @@ import java.util.SplittableRandom;
  * A snapshot contains the state at the entry where it began, however many entries are applied
  * before it is written.
  */
+@Tag("thorough")
 class FrozenStateTest {
     private static final int ENTRIES = 80;
     private static long written;

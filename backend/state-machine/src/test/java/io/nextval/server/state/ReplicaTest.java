@@ -9,11 +9,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AfterContainer;
 
+import org.junit.jupiter.api.Tag;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
+@Tag("thorough")
 /** Replicas of one history have equal answers and snapshots, and keep the guarantees to clients. */
 class ReplicaTest {
     private static long retries;

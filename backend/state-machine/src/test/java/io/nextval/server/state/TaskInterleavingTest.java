@@ -6,6 +6,7 @@ import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
 import io.nextval.server.state.view.SchemaInfo;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import java.util.List;
  * another client's request between any two steps.
  */
 @Timeout(120)
+@Tag("thorough")
 class TaskInterleavingTest {
     private static final String LEFT = nameIn(1);
     private static final String RIGHT = nameIn(2);

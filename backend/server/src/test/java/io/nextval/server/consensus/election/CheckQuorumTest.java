@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.consensus.replication.LiveLeader;
 import io.nextval.server.consensus.transport.PlayedFollower;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import java.time.Duration;
 
 /** A leader loses one follower, then the other. Ratis alone would keep it for twenty minutes. */
 @Timeout(60)
+@Tag("thorough")
 class CheckQuorumTest {
     private static final int PATIENT_MILLIS = 60_000;
 

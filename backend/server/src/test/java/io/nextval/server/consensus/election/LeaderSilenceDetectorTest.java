@@ -8,6 +8,7 @@ import io.nextval.server.consensus.transport.PlayedFollower;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A leader sends one message and then falls silent. Ratis alone would wait for ten minutes. */
 @Timeout(60)
+@Tag("thorough")
 class LeaderSilenceDetectorTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(700);

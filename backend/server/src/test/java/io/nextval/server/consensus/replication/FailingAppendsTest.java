@@ -8,6 +8,7 @@ import io.nextval.server.config.StartupException;
 import io.nextval.server.consensus.transport.LiveFollower;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 @Timeout(60)
+@Tag("thorough")
 class FailingAppendsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 

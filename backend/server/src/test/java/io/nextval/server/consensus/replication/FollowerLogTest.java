@@ -15,6 +15,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 
 /** A real follower, n1, gets requests in orders that a network can produce. The test is n2. */
 @Timeout(60)
+@Tag("thorough")
 class FollowerLogTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final String THREE = "n1 n2 n3";

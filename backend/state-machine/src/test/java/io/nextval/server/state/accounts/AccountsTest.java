@@ -14,6 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ import java.util.SplittableRandom;
 
 /** Compares {@link Accounts} with a plain list. */
 @Timeout(60)
+@Tag("thorough")
 class AccountsTest {
     private static final long USER = 7;
 

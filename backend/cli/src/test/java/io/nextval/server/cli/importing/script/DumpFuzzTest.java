@@ -7,6 +7,7 @@ import com.sun.management.ThreadMXBean;
 import io.nextval.server.config.StartupException;
 import io.nextval.server.text.UnreadableTextException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /** No file makes the reader fail, hang, or keep what is in tables. */
 @Timeout(60)
+@Tag("thorough")
 final class DumpFuzzTest {
     private static final Path DUMPS =
             Path.of(
