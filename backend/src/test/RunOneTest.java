@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs one test method for planted-bugs.sh, without Maven: {@code RunOneTest CLASS METHOD FILE}.
- * Writes two lines to the file: {@code failed}, {@code passed} or {@code did not run}, and a
- * message. It stops at the first failure.
+ * Writes two lines to the file: {@code failed}, {@code passed}, {@code timed out} or {@code did not
+ * run}, and a message. It stops at the first failure.
  */
 @SuppressWarnings("DefaultPackage") // compiled by the script alone
 final class RunOneTest implements TestExecutionListener {
@@ -57,6 +57,9 @@ final class RunOneTest implements TestExecutionListener {
             return;
         }
         failure.printStackTrace();
+        if (isTimeLimit(failure)) {
+            end("timed out", failure.getMessage());
+        }
         boolean failed =
                 test.isTest()
                         && result.getStatus() == TestExecutionResult.Status.FAILED
@@ -65,6 +68,11 @@ final class RunOneTest implements TestExecutionListener {
         end(
                 failed ? "failed" : "did not run",
                 failure instanceof AssertionError ? failure.getMessage() : failure.toString());
+    }
+
+    /** The {@code @Timeout} of the whole test expired, which says nothing about the cause. */
+    private static boolean isTimeLimit(Throwable failure) {
+        return String.valueOf(failure.getMessage()).matches("(?s)\\w+ timed out after \\d+ m?s.*");
     }
 
     /** An overloaded machine fails there without any bug, before the test has checked anything. */

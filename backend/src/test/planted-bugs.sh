@@ -28,10 +28,9 @@ copy_sources() {
         tar -C "$root" --null -T - -cf - | tar -C "$copy" -xf -
 }
 
-# -DskipTests also turns off Error Prone and the modules that only test.
 build() {
     (cd "$copy" && mvn -B -ntp -pl backend -am -DskipTests -Dmaven.test.skip=false \
-        -Denforcer.skip -Dmaven.javadoc.skip -Dmaven.source.skip \
+        -Denforcer.skip -Dmaven.source.skip \
         package dependency:build-classpath -Dmdep.outputFile=target/test.classpath) \
         >"$logs/build.log" 2>&1 </dev/null || { tail -n 40 "$logs/build.log" >&2; exit 1; }
     distribution=$(echo "$copy"/backend/target/nextval-[0-9]*/)
@@ -98,6 +97,8 @@ run_test() {
     class=${class%.java}
     (cd "$copy/$module" && "${bin}java" -ea -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
         -Djava.io.tmpdir="$3/tmp" -Djazzer.hooks=false -Dnextval.distribution="$3/distribution" \
+        -Djunit.jupiter.extensions.autodetection.enabled=true \
+        -Djunit.jupiter.extensions.autodetection.include='io.nextval.*' \
         -cp "$3/classes:$(classpath "$module"):$launcher:$work/runner" \
         RunOneTest "${class//\//.}" "$2" "$3/outcome")
 }
@@ -120,6 +121,7 @@ check() {
         yes-passed) result="passes without the bug" ;;
         no-passed) result="**MISSED**" ;;
         yes-failed) result="**FAILS WITHOUT THE BUG**" ;;
+        *-"timed out") result="**TIMED OUT**" ;;
         *) result="**DID NOT RUN**" ;;
     esac
     message=$(tr '`' "'" <<<"$message" | sed 's/|/\\|/g')
