@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /** Whatever the bytes are, they are an entry, and then this very one, or the format's exception. */
+@Tag("thorough")
 class BatchCodecFuzzTest {
     private static final byte[] ENTRY = BatchCodec.encode(new Batch(9, SampleCommands.all()));
 

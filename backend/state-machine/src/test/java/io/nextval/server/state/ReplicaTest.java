@@ -7,9 +7,8 @@ import io.nextval.server.command.BatchCodec;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
-
-import org.junit.jupiter.api.Tag;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -8,12 +8,14 @@ import io.nextval.server.state.snapshot.SnapshotFormatException;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
 /** Any input is either a snapshot that round-trips exactly, or is refused with a format error. */
+@Tag("thorough")
 class SnapshotFuzzTest {
     private static final byte[][] SNAPSHOTS = {
         snapshot(0, 3), snapshot(1, 4), snapshot(1, 5), newest(), withCounters()

@@ -29,6 +29,7 @@ import java.util.SplittableRandom;
 /** Compares {@link Accounts} with a plain list. */
 @Timeout(60)
 @Tag("thorough")
+@net.jqwik.api.Tag("thorough")
 class AccountsTest {
     private static final long USER = 7;
 

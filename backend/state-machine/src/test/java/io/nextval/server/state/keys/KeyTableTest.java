@@ -6,6 +6,7 @@ import io.nextval.server.state.KeyId;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
+@Tag("thorough")
 class KeyTableTest {
     private static final Comparator<KeyId> ORDER =
             (a, b) -> {
