@@ -34,6 +34,7 @@ public final class Timeouts {
 
     /** Waits for something that the product must do within {@code bound} on every machine. */
     public static ConditionFactory awaitWithin(Duration bound, String what) {
+        ScaledWait.install(); // an IDE may run the test without the extension
         return Awaitility.await(what).atMost(bound.dividedBy(FACTOR)); // atMost multiplies it
     }
 
