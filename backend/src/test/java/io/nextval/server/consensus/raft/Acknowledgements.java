@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** Decodes what one node promised its peers from the bytes that it sent them. One thread. */
+/** Decodes what one node promised its peers from the bytes that it sent them. Not thread-safe. */
 final class Acknowledgements {
     /** What a node must still have after a crash. A group is named by its directory. */
     sealed interface Promise {
@@ -118,7 +118,7 @@ final class Acknowledgements {
         }
     }
 
-    /** The reply to a pre-vote looks the same, but the node does not write that down. */
+    /** The reply to a pre-vote looks the same, but the node does not persist it. */
     private void vote(RequestVoteReplyProto reply, List<Promise> promises) {
         String group = name(reply.getServerReply().getRaftGroupId());
         String candidate = reply.getServerReply().getRequestorId().toStringUtf8();
@@ -134,7 +134,7 @@ final class Acknowledgements {
         }
     }
 
-    /** The reply does not name the snapshot; after the last chunk it is in its place. */
+    /** The reply does not name the snapshot; after the last chunk, its file is in place. */
     private void snapshot(InstallSnapshotReplyProto reply, List<Promise> promises) {
         String group = name(reply.getServerReply().getRaftGroupId());
         if (reply.getResult() == InstallSnapshotResult.SUCCESS) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /**
  * Turns a trace into the distinct data directories that a crash may leave, each with what the node
  * had acknowledged by then. The crash points are just before each fsync returns, and just after
- * each rename, deletion and acknowledgement. One thread.
+ * each rename, deletion and acknowledgement. Not thread-safe.
  *
  * <p>Groups share no files, so two images count as equal if they agree in the group that their
  * event concerns. The later one is kept, because more was acknowledged by then.
@@ -44,7 +44,7 @@ final class CrashImages implements Consumer<Event> {
         SNAPSHOT,
         SNAPSHOT_INSTALLATION,
         PURGE,
-        /** Term, vote, configuration, identity and the notes on peers. */
+        /** Term, vote, configuration, identity and the recorded state of peers. */
         METADATA
     }
 

@@ -66,7 +66,7 @@ class CrashPointsFaultIT {
                     "-Dnextval.raft.groups=1",
                     "-Dnextval.raft.logPreserve=1");
 
-    /** So many keys fill a segment, and twice as many a chunk of a snapshot. */
+    /** This many keys fill a log segment; twice as many fill a snapshot chunk. */
     private static final int KEYS_PER_SEGMENT = 600;
 
     private static final int KEY_CHARS = 1_000;

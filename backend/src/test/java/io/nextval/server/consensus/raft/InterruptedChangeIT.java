@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Changes of the members that not every node sees through.
+ * Membership changes that some nodes miss or do not complete.
  *
- * <p>A majority takes a member's vote away without that member, which may lag or be down. The
- * member then stands for election in a group that does not have it any more.
+ * <p>A quorum can remove a voter that lags or is down. That node then campaigns in a group of which
+ * it is no longer a voter.
  */
 @Timeout(120)
 @Tag("thorough")
@@ -32,7 +32,7 @@ class InterruptedChangeIT {
     @TempDir Path directory;
 
     @Test
-    void theGroupGoesOnForAMemberThatMissedItsRemoval() throws IOException {
+    void theGroupSurvivesAVoterThatMissedItsRemoval() throws IOException {
         try (LocalGroup nodes = new LocalGroup(directory, IDS)) {
             String leader = nodes.leader();
             List<String> others = IDS.stream().filter(id -> !id.equals(leader)).toList();
@@ -40,7 +40,7 @@ class InterruptedChangeIT {
             nodes.stop(removed);
             nodes.change(now -> now.demoted(removed));
             nodes.change(now -> now.without(removed));
-            // Only the leader is left to answer, and in a new term, by which its answer is noticed.
+            // Only the leader is left to reply. Its new term shows when the reply has arrived.
             nodes.change(now -> now.demoted(others.get(1)));
             nodes.stop(others.get(1));
             nodes.restart(leader);
@@ -196,7 +196,7 @@ class InterruptedChangeIT {
             Roles roles = of(nodes);
             nodes.change(now -> now.demoted(roles.fourth()));
             GroupPeers peers = nodes.group(roles.leader()).peers();
-            await("all know")
+            await("all nodes know the configuration")
                     .atMost(LocalGroup.LIMIT)
                     .until(
                             () ->

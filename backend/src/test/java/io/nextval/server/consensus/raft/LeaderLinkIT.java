@@ -14,6 +14,7 @@ import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,8 +28,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Questions to the members of a group, which are others after a while. */
+/** Requests to a group's leader and voters, while voters change or hang. */
 @Timeout(60)
+@Tag("thorough")
 class LeaderLinkIT {
     private static final int ABANDONED = 40;
     private static final RaftPeerId SELF = RaftPeerId.valueOf("n1");
@@ -70,9 +72,9 @@ class LeaderLinkIT {
         }
     }
 
-    /** A bound port that nobody serves accepts connections, as that of a paused node does. */
+    /** A bound port without a server accepts connections, like the port of a paused node. */
     @Test
-    void reachesTheLeaderPastMembersThatHang() throws Exception {
+    void reachesTheLeaderAlthoughOtherVotersHang() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 PeerPort hung = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node = start("n2", port)) {

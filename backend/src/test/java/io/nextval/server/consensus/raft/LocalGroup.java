@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
-/** One Raft group whose nodes run in this JVM, without anything that changes its members. */
+/** One Raft group whose nodes run in this JVM, without a controller that changes its membership. */
 final class LocalGroup implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(40);
 

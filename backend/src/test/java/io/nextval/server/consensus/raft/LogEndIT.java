@@ -45,7 +45,7 @@ class LogEndIT {
 
     @TempDir Path directory;
 
-    /** A log that seems shorter than a peer remembers it gets the directory refused for good. */
+    /** If a log seems shorter than a peer recorded, its directory is permanently refused. */
     @Test
     void theLogNeverSeemsShorterWhileASnapshotIsInstalled() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));

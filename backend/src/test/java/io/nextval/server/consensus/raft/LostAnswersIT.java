@@ -35,7 +35,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Followers whose answers get lost, or do not come since their disk stands still. */
+/** Followers whose replies are lost, or delayed by a hung disk. */
 @Timeout(180)
 @Waits
 @Tag("thorough")
@@ -44,12 +44,12 @@ class LostAnswersIT {
     private static final int GROUP = 0;
     private static final HostPort ANY = HostPort.parse("127.0.0.1:0");
 
-    /** Where Ratis lets a test in before the thread that writes a log begins. */
+    /** Ratis' test hook at the start of the thread that writes the log. */
     private static final String LOG_WORKER = "SegmentedRaftLogWorker.runWorker";
 
     private static final String LOG_PRESERVE = "nextval.raft.logPreserve";
 
-    /** A leader gives a connection up after 3 s without an answer, and sends again. */
+    /** A leader closes a connection after 3 s without a reply, and resends its entries. */
     private static final int RESENT_SECONDS = 8;
 
     private final UUID clusterId = UUID.randomUUID();
@@ -58,7 +58,7 @@ class LostAnswersIT {
     @TempDir Path directory;
 
     @Test
-    void aFollowerWhoseAnswersWereLostCanTakeTheLeadOfAnIdleGroup() throws Exception {
+    void aFollowerWhoseRepliesWereLostCanBecomeLeaderOfAnIdleGroup() throws Exception {
         try (PeerPort port1 = PeerPort.bind(ANY);
                 PeerPort port2 = PeerPort.bind(ANY);
                 PeerPort port3 = PeerPort.bind(ANY);
@@ -69,7 +69,7 @@ class LostAnswersIT {
                     RaftNode n3 = start("n3", port3, peers)) {
                 List<RaftNode> all = List.of(n1, n2, n3);
                 handLeadTo("n1", n1, all);
-                await("n1 has the answers to all that was written so far")
+                await("both followers have acknowledged all entries")
                         .atMost(LIMIT)
                         .until(() -> allAnswered(n1));
 
@@ -86,10 +86,10 @@ class LostAnswersIT {
         assertThat(fatal).isEmpty();
     }
 
-    /** The leader sends what is not answered again, and the follower then has it in memory. */
+    /** The leader resends unacknowledged entries, which the follower has only in memory. */
     @Test
-    @SuppressWarnings("try") // n3 is closed before its time
-    void nothingIsAnsweredThatOnlyOneOfThreeHasOnItsDisk() throws Exception {
+    @SuppressWarnings("try") // the test closes n3 early
+    void doesNotCommitAnEntryThatOnlyOneOfThreeVotersHasFsynced() throws Exception {
         CountDownLatch diskWorks = new CountDownLatch(1);
         CodeInjectionForTesting.put(
                 LOG_WORKER,
@@ -128,7 +128,7 @@ class LostAnswersIT {
     }
 
     @Test
-    void aFollowerGoesOnAfterASnapshotWhoseLastAnswerWasLost() throws Exception {
+    void aFollowerCatchesUpAfterItsLastSnapshotReplyWasLost() throws Exception {
         System.setProperty(LOG_PRESERVE, "1");
         try (PeerPort port1 = PeerPort.bind(ANY);
                 PeerPort port2 = PeerPort.bind(ANY);
@@ -139,9 +139,9 @@ class LostAnswersIT {
                     RaftNode n2 = start("n2", port2, peers)) {
                 List<RaftNode> both = List.of(n1, n2);
                 handLeadTo("n1", n1, both);
-                handLeadTo("n2", n2, both); // each leader begins a file of the log
+                handLeadTo("n2", n2, both); // each term starts a log segment
                 handLeadTo("n1", n1, both);
-                await("the log of n1 begins behind its first entries")
+                await("n1 has purged its first entries")
                         .atMost(LIMIT)
                         .until(
                                 () -> {
@@ -152,7 +152,7 @@ class LostAnswersIT {
 
                 relay.loseNextSnapshotAnswer();
                 try (RaftNode n3 = start("n3", port3, peers)) {
-                    await("n3 has the snapshot, all that came after it, and n1 knows")
+                    await("n3 has acknowledged the snapshot and all later entries")
                             .atMost(LIMIT)
                             .until(() -> relay.lostSnapshotAnswer() && allAnswered(n1));
                     assertThat(lastIndex(division(n3))).isEqualTo(lastIndex(division(n1)));
@@ -200,7 +200,7 @@ class LostAnswersIT {
         return node;
     }
 
-    /** Tries again as long as another one leads, as a node that balances the groups does. */
+    /** Repeats the transfer until the target leads, as leader balancing does. */
     private static void handLeadTo(String id, RaftNode target, List<RaftNode> all) {
         await(id + " leads")
                 .atMost(LIMIT)

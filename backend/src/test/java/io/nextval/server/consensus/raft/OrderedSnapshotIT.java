@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** Snapshots that are asked for, which a node does by time, however short the log is. */
+/** Requested snapshots, which a node takes periodically regardless of the length of its log. */
 @Timeout(120)
 class OrderedSnapshotIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
@@ -33,7 +33,7 @@ class OrderedSnapshotIT {
     @TempDir Path directory;
 
     @Test
-    void eachOneSavesWhatWasAppliedSinceTheOneBefore() throws Exception {
+    void eachSnapshotContainsTheEntriesAppliedSinceThePreviousOne() throws Exception {
         List<StartupException> fatal = new CopyOnWriteArrayList<>();
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node =

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Stands before the Raft port of a node. Everything gets to the node; its answers to entries and
- * heartbeats, or the next one to a snapshot, can be lost on their way back.
+ * A proxy for a node's Raft port. It delivers every request, and can drop the replies to entries
+ * and heartbeats, or the next reply to a snapshot.
  */
 final class PeerRelay implements Closeable {
-    /** As {@code PeerFrames} and {@code PeerCall} have it: the call 1, answered. */
+    /** The reply to call 1; see {@code PeerFrames} and {@code PeerCall}. */
     private static final int APPEND_ENTRIES_REPLY = 0x81;
 
     private static final int INSTALL_SNAPSHOT_REPLY = 0x83;
@@ -52,8 +52,8 @@ final class PeerRelay implements Closeable {
     }
 
     /**
-     * The last entry that the node took and had committed when it said so, in an answer that was
-     * lost; -1 if there is none.
+     * The highest index that a dropped reply reported as both stored and committed; -1 if there is
+     * none.
      */
     long lostCommitted() {
         return lostCommitted.get();

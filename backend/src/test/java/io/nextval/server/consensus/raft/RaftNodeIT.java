@@ -39,7 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** One node of which the test knows more than its cluster does. */
+/** A single Raft node, whose peers are absent or played by the test. */
 @Timeout(120)
 class RaftNodeIT {
     private static final int APPEND_ENTRIES = 1;
@@ -50,9 +50,9 @@ class RaftNodeIT {
 
     @TempDir Path directory;
 
-    /** The thread that applies the log can be late, and the member follows another one by then. */
+    /** The apply thread may report leadership after the node has become a follower again. */
     @Test
-    void aMemberThatIsToldTooLateThatItLeadsFollowsOn() throws Exception {
+    void aFollowerIgnoresALateNotificationOfLeadership() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 PeerPort silent = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node = start(port, Map.of("n1", port.address(), "n2", silent.address()))) {
@@ -103,9 +103,9 @@ class RaftNodeIT {
         assertThat(fatal).isEmpty();
     }
 
-    /** A lone member elects itself. So would a node that nobody has let in yet, if it voted. */
+    /** A sole voter elects itself. A joining node would do the same if it started as a voter. */
     @Test
-    void aNodeThatJoinsHasNoVoteBeforeItIsGivenOne() throws Exception {
+    void aJoiningNodeDoesNotVoteBeforeItIsPromoted() throws Exception {
         String id = PeerIds.joined("n4", UUID.randomUUID());
         for (String when : List.of("at its first start", "at the next")) {
             try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
@@ -161,7 +161,7 @@ class RaftNodeIT {
                 .build();
     }
 
-    /** The side of a connection between nodes that asks, by the book of {@code PeerFrames}. */
+    /** The client side of a peer connection, in the format of {@code PeerFrames}. */
     private static final class PeerSocket implements Closeable {
         private final Socket socket;
         private final DataOutputStream out;
@@ -195,7 +195,7 @@ class RaftNodeIT {
     }
 
     @Test
-    void aNodeThatCouldNotStartLeavesItsDirectoryFree() throws Exception {
+    void aNodeThatFailedToStartReleasesItsDirectory() throws Exception {
         serve();
         Path log = log();
         byte[] whole = Files.readAllBytes(log);
@@ -209,7 +209,7 @@ class RaftNodeIT {
         assertThat(fatal).isEmpty();
     }
 
-    /** Alone, until the group is led. */
+    /** Runs the node as the only voter, until it leads its group. */
     private void serve() throws IOException {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node = start(port, Map.of("n1", port.address()))) {

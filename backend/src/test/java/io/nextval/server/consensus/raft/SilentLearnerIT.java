@@ -29,7 +29,7 @@ class SilentLearnerIT {
     @TempDir Path directory;
 
     @Test
-    void aBusyGroupGivesUpAddingIt() throws Exception {
+    void aBusyGroupAbandonsTheAdditionOfASilentLearner() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node =
                         new RaftNode(
