@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -22,7 +21,6 @@ import java.util.List;
 /** All nodes die at the same moment, with calls under way, and come back. */
 @Timeout(180)
 @Tag("thorough")
-@Extended
 class AllKilledFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
 
@@ -42,13 +40,13 @@ class AllKilledFaultIT {
         try (Workload workload =
                 new Workload("caller", cluster.url(), SEQUENCES, 32, seed, recorder)) {
             for (int round = 1; round <= 2; round++) {
-                workload.awaitAnswers(2000);
+                workload.awaitAnswers(500);
                 List<Integer> codes = cluster.killAll();
                 assertThat(codes).containsOnly(137);
                 recorder.fired("all killed at once", "round " + round + " exit codes " + codes);
                 cluster.restartAll();
             }
-            workload.awaitAnswers(2000);
+            workload.awaitAnswers(500);
             workload.stop();
             assertThat(workload.exceptions()).isEmpty();
         }

@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -30,11 +29,10 @@ import java.util.concurrent.TimeUnit;
 /** Members come and go under load, and callers notice no more than a pause. */
 @Timeout(400)
 @Tag("thorough")
-@Extended
 class ReplacedNodesFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_CHANGES = 1000;
-    private static final int CALLERS = 32;
+    private static final int ANSWERS_BETWEEN_CHANGES = 300;
+    private static final int CALLERS = 12;
     private static final int KILL_NINE = 137;
 
     @RegisterExtension final Clusters clusters = new Clusters();

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
+import io.nextval.testkit.Workload;
 
 import java.sql.SQLException;
 import java.time.Duration;
@@ -44,6 +45,7 @@ final class Rounds {
                                 for (int i = 0; !stop.get(); i++) {
                                     round.run(i);
                                     done.incrementAndGet();
+                                    Workload.yieldToStartingNode();
                                 }
                             } catch (SQLException | RuntimeException | AssertionError e) {
                                 failures.add(e);

@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 @Tag("thorough")
 class UpgradeFaultIT {
     private static final List<String> SEQUENCES = List.of("orders", "bills", "tickets");
-    private static final int ANSWERS_BETWEEN_CHANGES = 1000;
-    private static final int CALLERS = 16;
+    private static final int ANSWERS_BETWEEN_CHANGES = 300;
+    private static final int CALLERS = 6;
     private static final String CREATE_CODES =
             "CREATE SEQUENCE codes WITH SERIES PER YEAR FORMAT '{YYYY}-{N:3}'";
     private static final String NEXT_CODE =

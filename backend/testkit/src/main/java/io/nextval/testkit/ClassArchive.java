@@ -1,9 +1,13 @@
 package io.nextval.testkit;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.nextval.timeouts.Timeouts;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,10 +20,12 @@ final class ClassArchive {
     private ClassArchive() {}
 
     /** The option for JVMs that are to use it; none for a version that has no such command. */
-    static List<String> options(Path distribution) {
+    static synchronized List<String> options(Path distribution) {
         Path archive =
                 distribution.resolve("lib/classes-" + System.getProperty("java.version") + ".jsa");
-        try {
+        Path lock = distribution.resolveSibling("class-archive.lock");
+        try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE)) {
+            channel.lock(); // one JVM writes the archive while the others wait for it
             prepare(distribution);
             return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of();
         } catch (IOException e) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,7 +44,10 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration MEMBERS_LIMIT = Duration.ofSeconds(90);
     private static final Duration ASK_LIMIT = Duration.ofSeconds(2);
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /** How many threads of this JVM wait for a node to start. */
+    private static final AtomicInteger STARTS = new AtomicInteger();
 
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final Distribution distribution;
@@ -189,6 +193,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** A failure quotes the logs, because a build's summary shows only the message. */
     private static void awaitAnswering(NodeProcess node, List<NodeProcess> needed) {
+        STARTS.incrementAndGet();
         try {
             await("answer of " + node.id())
                     .atMost(START_LIMIT)
@@ -202,7 +207,14 @@ public final class TestCluster implements AutoCloseable {
                             .collect(
                                     Collectors.joining("\n", node.id() + " does not answer; ", "")),
                     e);
+        } finally {
+            STARTS.decrementAndGet();
         }
+    }
+
+    /** Whether the test waits for a node that does not accept clients yet. Thread-safe. */
+    static boolean awaitsAStart() {
+        return STARTS.get() > 0;
     }
 
     /** Waits until every node is known to the catalog and every group is led by a running node. */

@@ -25,8 +25,11 @@ import java.util.function.LongSupplier;
 public final class Workload implements AutoCloseable {
     private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(90);
 
-    /** Between the calls of a thread: nodes that start again need the processors as well. */
+    /** Between the calls of a thread. */
     private static final long PAUSE_NANOS = 3_000_000;
+
+    /** The same while a node starts, which takes several times as long beside busy callers. */
+    private static final long PAUSE_DURING_START_NANOS = 250_000_000;
 
     private final HistoryRecorder recorder;
     private final List<Thread> threads = new ArrayList<>();
@@ -55,8 +58,19 @@ public final class Workload implements AutoCloseable {
         this.recorder = recorder;
         for (int i = 1; i <= size; i++) {
             Caller caller = new Caller(connector, sequences, seed + i, recorder, exceptions);
-            start(name + "-" + i, caller, () -> PAUSE_NANOS);
+            start(name + "-" + i, caller, Workload::pauseNanos);
         }
+    }
+
+    /** For a test's own callers: pauses briefly if the test is waiting for a node to start. */
+    public static void yieldToStartingNode() {
+        if (TestCluster.awaitsAStart()) {
+            LockSupport.parkNanos(PAUSE_DURING_START_NANOS);
+        }
+    }
+
+    private static long pauseNanos() {
+        return TestCluster.awaitsAStart() ? PAUSE_DURING_START_NANOS : PAUSE_NANOS;
     }
 
     /** Starts one thread for each client, which pauses between its calls. */
