@@ -30,7 +30,7 @@
     <developerConnection>scm:git:${nextval.git}</developerConnection>
   </scm>
 
-  <!-- What programs use. The rest, examples and modules of tests alone, is in the profile all. -->
+  <!-- What programs use. Examples and modules that only test are in the profiles all and thorough. -->
   <modules>
     <module>sql/parser</module>
     <module>sql</module>
@@ -57,13 +57,13 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- -DskipTests runs no test of either kind, and leaves out what only developers need. With
-         -Pall it compiles all tests, and the modules of tests alone. -->
+    <!-- -DskipTests neither compiles nor runs a test. With -Pall it compiles them. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <maven.test.skip>${skipTests}</maven.test.skip>
-    <spotless.check.skip>${skipTests}</spotless.check.skip>
-    <maven.javadoc.skip>${skipTests}</maven.javadoc.skip>
+    <!-- The profile lint turns these on. -->
+    <spotless.check.skip>true</spotless.check.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- libraries -->
     <ratis.version>3.3.0</ratis.version>
     <calcite.version>1.42.0</calcite.version>
@@ -140,6 +140,8 @@
     <nextval.faults.long>false</nextval.faults.long>
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
+    <driver-tests.run>${tests.run}</driver-tests.run>
+    <!-- How many classes of the module backend run at a time. A cluster needs about one core. -->
     <integration-test.forks>2</integration-test.forks>
     <!-- build: the newest that run on JDK 17 -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -805,6 +807,17 @@
       <properties>
         <maven.test.skip>false</maven.test.skip>
       </properties>
+      <modules>
+        <module>examples/quickstart</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- The static checks: Error Prone, NullAway, the formatter and Javadoc. -->
+      <id>lint</id>
+      <properties>
+        <spotless.check.skip>false</spotless.check.skip>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -834,28 +847,29 @@
           </plugins>
         </pluginManagement>
       </build>
+    </profile>
+    <profile>
+      <!-- The tests that the quick check leaves out: those tagged "thorough", and all tests of the
+           modules for other databases, frameworks and examples. -->
+      <id>thorough</id>
+      <properties>
+        <tests.run>thorough</tests.run>
+        <!-- Users choose the driver's Java, so all its tests run here too: CI uses the newest. -->
+        <driver-tests.run>any() | none()</driver-tests.run>
+        <!-- PackagedJarIT reads the driver's Javadoc. -->
+        <maven.javadoc.skip>${skipTests}</maven.javadoc.skip>
+        <!-- These hold limits of time and look for races: in code that is compiled as users' is. -->
+        <unit-test.compiler>-XX:+TieredCompilation</unit-test.compiler>
+      </properties>
       <modules>
         <module>backend/interop-tests</module>
         <module>jdbc-driver/tests/compatibility</module>
         <module>jdbc-driver/tests/frameworks</module>
         <module>jdbc-driver/tests/wrapping-driver</module>
         <module>jdbc-driver/tests/spring/boot-4.0</module>
-        <module>examples/quickstart</module>
-        <module>examples/harness</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- The tests that the quick check leaves out: those tagged "thorough", and the modules that
-           show the same once more with another version or in another example. -->
-      <id>thorough</id>
-      <properties>
-        <tests.run>thorough</tests.run>
-        <!-- These hold limits of time and look for races: in code that is compiled as users' is. -->
-        <unit-test.compiler>-XX:+TieredCompilation</unit-test.compiler>
-      </properties>
-      <modules>
         <module>jdbc-driver/tests/hibernate</module>
         <module>jdbc-driver/tests/spring/boot-3.5</module>
+        <module>examples/harness</module>
         <module>examples/spring-boot</module>
         <module>examples/invoices</module>
         <module>examples/shards</module>

@@ -1,4 +1,5 @@
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 import java.io.BufferedReader;
@@ -7,6 +8,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -21,12 +23,16 @@ import javax.xml.parsers.DocumentBuilderFactory;
  *   java .ci/Skips.java step NAME REASON   a step that a script leaves out
  * </pre>
  *
- * Exits with 1 if a skip is not on the list.
+ * Exits with 1 if a skip is not on the list, or if a report has a failed test. For the summary of
+ * .ci/run, it appends the lines "ran COUNT" and "failed TEST" to the file NEXTVAL_CI_RESULTS.
  */
 final class Skips {
     private record Skip(String name, String reason) {}
 
     private record Allowed(String run, Pattern name, String reason) {}
+
+    private static final List<String> FAILED = new ArrayList<>();
+    private static int ran;
 
     public static void main(String[] args) throws Exception {
         Path list =
@@ -49,8 +55,22 @@ final class Skips {
                 System.out.println("=== skipped: " + what + " (allowed: " + entry.reason + ")");
             }
         }
+        writeResults();
+        FAILED.forEach(test -> System.out.println("=== FAILED: " + run + " " + test));
         if (unlisted > 0) {
             fail("Install what is missing, or add each skip to " + list + " with its reason.");
+        }
+        if (!FAILED.isEmpty()) {
+            fail("Maven's output above has the failures.");
+        }
+    }
+
+    private static void writeResults() throws IOException {
+        String file = System.getenv("NEXTVAL_CI_RESULTS");
+        if (file != null) {
+            List<String> lines = new ArrayList<>(List.of("ran " + ran));
+            FAILED.forEach(test -> lines.add("failed " + test));
+            Files.write(Path.of(file), lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
     }
 
@@ -96,23 +116,35 @@ final class Skips {
         if (suite.getElementsByTagName("testcase").getLength() == 0) {
             return List.of(new Skip(testClass, "no test ran; see its @BeforeAll"));
         }
+        for (String kind : List.of("failure", "error")) {
+            NodeList problems = suite.getElementsByTagName(kind);
+            for (int i = 0; i < problems.getLength(); i++) {
+                FAILED.add(name(testClass, problems.item(i)));
+            }
+        }
         List<Skip> skips = new ArrayList<>();
         NodeList skipped = suite.getElementsByTagName("skipped");
+        ran += suite.getElementsByTagName("testcase").getLength() - skipped.getLength();
         for (int i = 0; i < skipped.getLength(); i++) {
             Element skip = (Element) skipped.item(i);
-            String method = ((Element) skip.getParentNode()).getAttribute("name");
             String text =
                     skip.getAttribute("message")
                             + "\n"
                             + skip.getTextContent().replace(skip.getAttribute("type") + ": ", "");
             skips.add(
                     new Skip(
-                            method.isEmpty()
-                                    ? testClass
-                                    : testClass + "#" + method.replaceFirst("[(\\[{].*", ""),
+                            name(testClass, skip),
                             text.strip().lines().findFirst().orElse("no reason given")));
         }
         return skips;
+    }
+
+    /** Class#method of the test that has this outcome, or the class if it concerns no method. */
+    private static String name(String testClass, Node outcome) {
+        String method = ((Element) outcome.getParentNode()).getAttribute("name");
+        return method.isEmpty()
+                ? testClass
+                : testClass + "#" + method.replaceFirst("[(\\[{].*", "");
     }
 
     private static void fail(String message) {

@@ -216,6 +216,11 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <forkCount>${integration-test.forks}</forkCount>
+          <!-- The same order of classes on every machine, with short ones last; JUnit orders the methods. -->
+          <runOrder>alphabetical</runOrder>
+          <properties>
+            <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
+          </properties>
         </configuration>
         <executions>
           <execution>
@@ -234,7 +239,6 @@
             <configuration>
               <groups>(${tests.run}) &amp; waits</groups>
               <forkCount>4</forkCount>
-              <runOrder>alphabetical</runOrder>
               <summaryFile>${project.build.directory}/failsafe-reports/waiting-summary.xml</summaryFile>
             </configuration>
           </execution>

@@ -196,8 +196,7 @@
         <configuration>
           <!-- Many of these tests wait for timeouts, and need next to no processor. -->
           <forkCount>4</forkCount>
-          <!-- With the thorough tests too, which run on the newest Java: users choose the driver's. -->
-          <groups>any() | none()</groups>
+          <groups>${driver-tests.run}</groups>
         </configuration>
       </plugin>
       <plugin>

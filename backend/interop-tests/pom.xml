@@ -13,6 +13,8 @@
   <description>Tests only: nextval import on PostgreSQL, MariaDB, H2 and a stand-in for Oracle's catalog;
     dates and PostgreSQL's protocol, compared with PostgreSQL; PostgreSQL's clients.</description>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

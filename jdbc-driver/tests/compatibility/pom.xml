@@ -12,6 +12,8 @@
   <name>Nextval driver tests: compatibility</name>
   <description>Tests only: the packed driver in pools, tools and frameworks, on the module path and in OSGi.</description>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <unpublished>true</unpublished>
   </properties>
   <dependencies>

@@ -12,6 +12,8 @@
   <name>Nextval driver tests: frameworks</name>
   <description>Tests only: recipes for other frameworks, and the wrapping driver on PostgreSQL and MariaDB.</description>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

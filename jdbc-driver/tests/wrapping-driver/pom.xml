@@ -12,6 +12,8 @@
   <name>Nextval driver tests: wrapping driver</name>
   <description>Tests only: the wrapping driver with plain JDBC on PostgreSQL and H2.</description>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <unpublished>true</unpublished>
   </properties>
   <dependencies>

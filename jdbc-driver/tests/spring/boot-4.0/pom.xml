@@ -12,6 +12,8 @@
   <name>Nextval driver tests: Spring Boot 4.0</name>
   <description>Tests only: the packed driver in applications of Spring Boot 4.0.</description>
   <properties>
+    <!-- the whole module is a part of -Pthorough -->
+    <tests.run>any() | none()</tests.run>
     <unpublished>true</unpublished>
   </properties>
   <dependencyManagement>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -105,7 +104,6 @@ class CacheFaultIT {
     }
 
     @Test
-    @Extended
     void ordersHoldThroughTheDeathOfTheLeader() throws Exception {
         TestCluster cluster = clusters.start(3, VALIDITY);
         Orders orders = new Orders(cluster.url());

@@ -2,8 +2,6 @@ package io.nextval.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Extended;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +31,6 @@ final class BenchFaultIT {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    @Extended
     void printsRateAndLatencyAndThatEveryValueCameOnce() throws Exception {
         String options = "--nodes 1 --threads 2 --warmup 0 --first 1 --seconds 1";
         try (NextvalCommand bench = bench(options + " --sequences 1,2 --rows 3")) {
@@ -48,7 +45,6 @@ final class BenchFaultIT {
     }
 
     @Test
-    @Extended
     void measuresKeysAndPrintsGroupsAndCallsPerEntry() throws Exception {
         try (NextvalCommand bench =
                 bench("--nodes 1 --threads 2 --warmup 0 --first 0 --seconds 1 --keys")) {

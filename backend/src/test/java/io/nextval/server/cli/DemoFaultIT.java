@@ -3,8 +3,6 @@ package io.nextval.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Extended;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,7 +63,6 @@ final class DemoFaultIT {
     }
 
     @Test
-    @Extended
     void goesOnWhereItEndedWhenItKeepsItsData() throws Exception {
         String data = directory.resolve("data").toString();
         for (int value = 1; value <= 2; value++) {
@@ -84,7 +81,6 @@ final class DemoFaultIT {
     }
 
     @Test
-    @Extended
     void losesNoNumberWhenTheLeaderIsKilledAndRestartedOnFixedPorts() throws Exception {
         int port = freePortRange();
         Path data = directory.resolve("data");
@@ -150,7 +146,6 @@ final class DemoFaultIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"INT", "TERM", "HUP", "KILL"})
-    @Extended
     void leavesNoProcessBehindHoweverItEnds(String signal) throws Exception {
         try (NextvalCommand demo = NextvalCommand.start(directory, Map.of(), "demo")) {
             await().atMost(PATIENCE).until(() -> demo.out().contains("Ready after"));

@@ -10,6 +10,7 @@ import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /** A server's log is where, and as much as, the operator's {@code conf/logback.xml} says. */
 @Timeout(120)
+@Tag("thorough")
 final class LoggingFaultIT {
     private static final String CONF = "logback.xml";
     private static final Duration PATIENCE = Duration.ofSeconds(60);

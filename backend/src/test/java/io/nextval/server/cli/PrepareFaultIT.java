@@ -3,7 +3,6 @@ package io.nextval.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +57,6 @@ class PrepareFaultIT {
     }
 
     @Test
-    @Extended
     void writesTheClassesOnceAndAgainAfterAChange() throws IOException, InterruptedException {
         Path home = installed();
         assertThat(run(home, "prepare")).startsWith("wrote ");

@@ -12,7 +12,6 @@ import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.Requests;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
@@ -70,7 +69,6 @@ class ForeignDirectoryIT {
 
     /** Nodes ask where the others were last, and another cluster may be there. */
     @Test
-    @Extended
     void aClusterThatMovedIsNotMistakenForTheOneThatIsInItsPlace() {
         Map<String, HostPort> places = InProcessCluster.places();
         Path moved = directory.resolve("moved");

@@ -7,7 +7,6 @@ import io.nextval.server.command.BarrierCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.state.Answer;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,6 @@ final class LeaderBalancerIT {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    @Extended
     void separatesTwoBusyGroupsAndKeepsThemApart() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
             // Balancing by load needs a recent command in the log; a full node writes its budget.

@@ -9,6 +9,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 
 /** Nodes leave a cluster of three by SQL, one that is lost and the one that leads the catalog. */
 @Timeout(240)
+@Tag("thorough")
 class RemoveNodeIT {
     private static final HostPort ANY = HostPort.parse("127.0.0.1:0");
     private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -13,6 +13,7 @@ import io.nextval.wire.Failure;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Retry;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import java.util.function.IntFunction;
 
 /** More statements than the threads that parse, plan and run them can take. */
 @Timeout(240)
+@Tag("thorough")
 class WaitingStatementsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -38,7 +37,6 @@ class AccountsFaultIT {
     private final AtomicLong read = new AtomicLong();
 
     @Test
-    @Extended
     void aReaderThatFollowsSettledNeverSeesASmallerNumberAppearBehindHim() throws Exception {
         TestCluster cluster = clusters.start(3);
         String url = cluster.url();

@@ -12,7 +12,6 @@ import io.nextval.server.cli.backup.StoppedRelease;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -116,7 +115,6 @@ class AlertsFaultIT {
 
     /** A node is slow, full, asked too much, and out of date. */
     @Test
-    @Extended
     void whatOneNodeLacksFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
         assumeTrue(FaultyMachine.isPossible(), "no C compiler");
@@ -146,7 +144,6 @@ class AlertsFaultIT {
 
     /** The leader changes again and again, one node is cut off and killed, then all are killed. */
     @Test
-    @Extended
     void theLossOfNodesFiresWhenItHappensAndNotBefore() throws Exception {
         Path programs = programs();
         TestCluster cluster =
@@ -177,7 +174,6 @@ class AlertsFaultIT {
     }
 
     @Test
-    @Extended
     void aDifferentReplicaAndAWrongNodeFire() throws Exception {
         Path programs = programs();
         TestCluster cluster = clusters.start(3, Inconsistencies.SETTINGS);

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.authority.TestAuthority;
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -50,7 +49,6 @@ class AnnouncedHostFaultIT {
     }
 
     @Test
-    @Extended
     void aNodeOnANewHostJoinsWhenItWasAnnounced() throws SQLException {
         String peers =
                 IntStream.rangeClosed(1, 3)

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The scripts that fail CI on a skip, in a copy of .ci. In place of Maven, a script copies reports
- * that Failsafe 3.6.1 wrote (without their system properties and stack traces).
+ * The scripts that fail CI on a skip or a failure, in a copy of .ci. In place of Maven, a script
+ * copies reports that Failsafe 3.6.1 wrote (without their system properties and stack traces).
  */
 @Timeout(240)
 @Tag("thorough")
@@ -124,6 +124,14 @@ class CiSkipsTest {
     }
 
     @Test
+    void aFailedTestFailsTheRunAlthoughMavenIgnoresIt() throws Exception {
+        assertThat(run("maven", "quick", "FailsIT", "PassesIT").code()).isEqualTo(1);
+        assertThat(Files.readAllLines(project.resolve("results")))
+                .containsExactly(
+                        "ran 4", "failed sample.FailsIT#asserts", "failed sample.FailsIT#crashes");
+    }
+
+    @Test
     void aStepThatIsLeftOutMustBeListedWithAReason() throws Exception {
         assertThat(run("skip", "container-engine", "dockerd does not start").code()).isZero();
         assertThat(run("skip", "java-25", "not found").code()).isEqualTo(1);
@@ -142,6 +150,7 @@ class CiSkipsTest {
                 new ProcessBuilder(Stream.concat(program, Stream.of(arguments)).toList())
                         .redirectErrorStream(true);
         builder.environment().remove("NEXTVAL_ALLOWED_SKIPS");
+        builder.environment().put("NEXTVAL_CI_RESULTS", project.resolve("results").toString());
         builder.environment().put("SAMPLES", SAMPLES.toString());
         builder.environment()
                 .put(

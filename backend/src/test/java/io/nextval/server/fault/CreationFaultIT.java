@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -23,7 +22,6 @@ import java.sql.Statement;
 /** Batches that create sequences while the nodes that execute them are killed again and again. */
 @Timeout(300)
 @Tag("thorough")
-@Extended
 class CreationFaultIT {
     private static final int STATEMENTS = 60;
     private static final int ROUNDS_BETWEEN_KILLS = 4;

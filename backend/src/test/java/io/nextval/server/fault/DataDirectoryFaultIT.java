@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Clusters.Refusal;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -298,6 +297,7 @@ class DataDirectoryFaultIT {
     /** One line for the operator, and nothing of what follows from it. */
     private static void assertSaidOnce(String log, String why) {
         assertThat(log.lines().filter(line -> line.contains(" ERROR ") || line.contains(" WARN ")))
+                .filteredOn(line -> !line.contains(" slow call: ")) // a busy machine causes these
                 .singleElement(STRING)
                 .contains(" is stopping: ", why);
         assertThat(log).doesNotContain("\tat ");
@@ -305,7 +305,6 @@ class DataDirectoryFaultIT {
 
     /** The others have what it acknowledged, so that the callers go on with them. */
     @Test
-    @Extended
     void stopsWhenItsLogCanNotBeWrittenAnyMoreAndNoCallerNoticesIt() throws Exception {
         long seed = Seed.next("full disk");
         HistoryRecorder recorder =

@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -22,7 +21,6 @@ import java.sql.SQLException;
  */
 @Timeout(240)
 @Tag("thorough")
-@Extended
 class DdlFaultIT {
     private static final int CALLERS = 6;
     private static final int SEQUENCER_GROUPS = 3;

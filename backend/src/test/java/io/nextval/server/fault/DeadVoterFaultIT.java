@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -27,7 +26,6 @@ import java.util.List;
 /** A learner takes the vote of a node that stays dead, and gives it back when the node returns. */
 @Timeout(400)
 @Tag("thorough")
-@Extended
 class DeadVoterFaultIT {
     private static final List<String> ORDERS = List.of("orders");
     private static final Duration DELAY = Duration.ofSeconds(6);

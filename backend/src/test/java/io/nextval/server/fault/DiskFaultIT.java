@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.FaultyMachine.Disk;
 import io.nextval.testkit.Health;
@@ -148,7 +147,6 @@ class DiskFaultIT {
     }
 
     @Test
-    @Extended
     void aCandidateWhoseDiskHangsWhileItStoresItsTermOrVoteStallsNoGroup() throws Exception {
         hangDuringTakeover("*/raft-meta.tmp", "*/current");
     }
@@ -229,7 +227,6 @@ class DiskFaultIT {
     }
 
     @Test
-    @Extended
     void aLeaderWithASlowDiskHandsItsGroupsToFasterNodes() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -253,7 +250,6 @@ class DiskFaultIT {
     }
 
     @Test
-    @Extended
     void slowDisksKeepServingAndSoDoDisksThatAllHangAndRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -280,7 +276,6 @@ class DiskFaultIT {
     }
 
     @Test
-    @Extended
     void leadersAreNotRebalancedAmongSlowDisks() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -304,7 +299,6 @@ class DiskFaultIT {
 
     /** On such disks a vote outlasts the election timeout, so no leader may step down. */
     @Test
-    @Extended
     void disksThatAreAllOverdueKeepServingAndElectALeaderAfterTheyRecover() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();
@@ -330,7 +324,6 @@ class DiskFaultIT {
     }
 
     @Test
-    @Extended
     void aLeaderWhoseDiskFailsOrIsFullStopsAndStartsAgainAfterTheRepair() throws Exception {
         TestCluster cluster = start(3);
         int group = cluster.groupOf("orders");
@@ -356,7 +349,6 @@ class DiskFaultIT {
 
     /** Ratis renames its file of term and vote into place even if it could not write it. */
     @Test
-    @Extended
     void nodesWhoseDisksFillUpDuringAnElectionStartAgain() throws Exception {
         TestCluster cluster = start(3);
         cluster.awaitLeadersWhereTheyBelong();

@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.Installation;
 
@@ -31,7 +30,6 @@ import java.util.List;
 @Timeout(1800)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
-@Extended
 final class DocumentedOperationsFaultIT {
     private static final String VERSION = "nextval-0.3.0";
     private static final long DUMP_MARGIN = 1000;

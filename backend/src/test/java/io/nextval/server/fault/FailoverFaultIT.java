@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
@@ -56,7 +55,6 @@ class FailoverFaultIT {
 
     /** All nodes in turn, as for an upgrade: each hands its leads over before it closes. */
     @Test
-    @Extended
     void callersWaitOnlyForAMomentWhenNodesAreToldToStop() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
@@ -74,7 +73,6 @@ class FiveNodesFaultIT {
     }
 
     @Test
-    @Extended
     void anUpgradedClusterGetsFiveVotersOnceItsLastNodeIsUpgraded() throws SQLException {
         Optional<Distribution> released = Distribution.secondRelease();
         assumeTrue(released.isPresent(), "no released version in -Dnextval.released");

@@ -8,7 +8,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -47,7 +46,6 @@ class KeysFaultIT {
 
     /** Each key is asked for by two callers, and by each of them twice. */
     @Test
-    @Extended
     void noNumberIsMissingOrDoubleWhenLeadersAreKilledWhileCallersAskAgain() throws Exception {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE bills");
@@ -113,7 +111,6 @@ class KeysFaultIT {
     }
 
     @Test
-    @Extended
     void aClusterWithAnOlderNodeRefusesThemAndTheOlderDriverGetsThemLater() throws Exception {
         Optional<Distribution> given = Distribution.firstRelease();
         assumeTrue(given.isPresent(), "no released version in -Dnextval.released");

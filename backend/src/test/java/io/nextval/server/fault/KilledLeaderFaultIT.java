@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.SteadyCaller;
@@ -39,7 +38,6 @@ class KilledLeaderFaultIT {
      * That is told by who leads next, however busy the machine is.
      */
     @Test
-    @Extended
     void theFollowerThatStandsFirstWinsThoughOneOfThemLacksEntries() throws SQLException {
         TestCluster cluster = clusters.start(3, SPARE);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -218,7 +217,6 @@ class MemoryFaultIT {
 
     /** The dead node may come back in the released version, which could not read a budget. */
     @Test
-    @Extended
     void aDeadNodeOfAnOlderVersionDoesNotLeaveTheOthersUnprotected() throws Exception {
         Assumptions.assumeTrue(
                 Distribution.secondRelease().isPresent(),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -49,7 +48,6 @@ class MovedNodesFaultIT {
     }
 
     @Test
-    @Extended
     void allNodesFindEachOtherWhereTheirPeersSay() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
@@ -67,7 +65,6 @@ class MovedNodesFaultIT {
 
     /** The last to come remembers the others where they were; they have met since. */
     @Test
-    @Extended
     void whatANodeRemembersOfOthersDoesNotPartThem() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");
@@ -91,7 +88,6 @@ class MovedNodesFaultIT {
 
     /** They have met there once; their saved catalog still says where they were before. */
     @Test
-    @Extended
     void nodesThatWereKilledRightAfterTheyMovedFindEachOtherAgain() throws SQLException {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

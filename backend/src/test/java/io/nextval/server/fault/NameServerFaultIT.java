@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -46,7 +45,6 @@ final class NameServerFaultIT {
     private final Path nextHosts = directory.resolve("hosts.new");
 
     @Test
-    @Extended
     void aNameServerThatNeverAnswersForADeadNodeHoldsUpNobody() throws Exception {
         List<NodeProcess> nodes = start("-Dsun.net.inetaddr.ttl=0");
         String url = "jdbc:nextval://" + nodes.get(0).address().client() + "/public";

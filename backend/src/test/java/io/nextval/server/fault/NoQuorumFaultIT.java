@@ -7,7 +7,6 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeProcess;
@@ -115,7 +114,6 @@ class NoQuorumFaultIT {
 
     /** The entries are in its log, and are committed if it leads again with a majority. */
     @Test
-    @Extended
     void whatTheLeaderTookIntoItsLogBeforeItSteppedDownIsReportedAsUnknown() throws Exception {
         // With two entries under way, as usual, a third request waits before the log: that is a no.
         // With many, the driver's retries would keep the leader from looking for its majority.

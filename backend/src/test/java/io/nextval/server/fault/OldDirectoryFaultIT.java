@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
@@ -46,7 +45,6 @@ class OldDirectoryFaultIT {
 
     /** The others remember what the node had, after they were all restarted too. */
     @Test
-    @Extended
     void refusesACopyThatWasTakenWhileTheNodeRan() throws Exception {
         recorder.plan("copy refused");
         TestCluster cluster = cluster();
@@ -85,7 +83,6 @@ class OldDirectoryFaultIT {
 
     /** Nobody has anything in memory then; and it stays refused when nobody is there to ask. */
     @Test
-    @Extended
     void refusesACopyWhenAllNodesStartAtTheSameTime() throws Exception {
         recorder.plan("copy refused");
         TestCluster cluster = cluster();
@@ -117,7 +114,6 @@ class OldDirectoryFaultIT {
     /** Its own directory has all that it acknowledged, wherever it was when it was killed. */
     @Test
     @Timeout(600)
-    @Extended
     void neverRefusesANodeThatWasKilledUnderLoad() throws Exception {
         recorder.plan("killed and restarted");
         TestCluster cluster = cluster();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -40,7 +39,6 @@ class PostgresFaultIT {
     @TempDir private Path directory = Path.of("");
 
     @Test
-    @Extended
     void aFailoverIsAPauseForPsql() throws Exception {
         if (!Files.exists(PSQL)) {
             System.err.println("=== NO FAILOVER UNDER PSQL: it is not installed ===");

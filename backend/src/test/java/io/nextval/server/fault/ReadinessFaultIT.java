@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -30,7 +29,6 @@ class ReadinessFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    @Extended
     void aGroupWithoutQuorumTakesNoHealthyNodeOutOfTheLoadBalancer() {
         TestCluster cluster = clusters.start(5);
         TestCluster.onceAllAreSeen(

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.nextval.server.state.Slots;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -65,7 +64,6 @@ class RegroupingFaultIT {
     private final AtomicLong keys = new AtomicLong();
 
     @Test
-    @Extended
     void slotsAndLeadersFollowOneThreeFiveAndThreeNodes() throws SQLException {
         Optional<Distribution> older = Distribution.secondRelease();
         assumeTrue(older.isPresent(), "no released version in -Dnextval.released");
@@ -112,7 +110,6 @@ class RegroupingFaultIT {
 
     /** With four nodes, each group has a learner, so some voters are demoted. */
     @Test
-    @Extended
     void aNodeThatBecomesALearnerInOneGroupKeepsLeadingTheOthers() {
         TestCluster cluster = clusters.start(3, "-Dnextval.raft.regroupSeconds=3");
         cluster.awaitLeadersWhereTheyBelong();

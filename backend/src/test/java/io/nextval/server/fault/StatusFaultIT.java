@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -34,7 +33,6 @@ class StatusFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    @Extended
     void allIsWellUnderLoadAndIsNotWhenANodeIsKilled() throws Exception {
         TestCluster cluster = clusters.start(3);
         Sql.execute(cluster.url(), "CREATE SEQUENCE orders");

@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
@@ -35,7 +34,6 @@ class TaskFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    @Extended
     void multiDropsAreAllOrNothingAndAnsweredOnceWhenTheCatalogsLeaderIsKilled() throws Exception {
         TestCluster cluster = clusters.start(3);
         String url = cluster.url();
@@ -49,7 +47,6 @@ class TaskFaultIT {
     }
 
     @Test
-    @Extended
     void multiGrantsAreAllOrNothingAndHoldWhenTheyReturnThoughTheCatalogsLeaderIsKilled()
             throws Exception {
         TestCluster cluster = clusters.start(3);

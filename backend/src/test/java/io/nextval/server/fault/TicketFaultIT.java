@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.GroupClient;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -111,7 +110,6 @@ class TicketFaultIT {
     }
 
     @Test
-    @Extended
     void returnsTheSameValueFromANodeThatWasRestoredFromASnapshot() throws Exception {
         Seed.next("ticket after snapshot install");
         TestCluster cluster =

@@ -10,7 +10,6 @@ import io.nextval.client.settings.Endpoint;
 import io.nextval.client.tls.Tls;
 import io.nextval.client.tls.TlsSettings;
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -155,7 +154,6 @@ class TlsFaultIT {
     }
 
     @Test
-    @Extended
     void bothNodesSayWhyTheyDoNotFindTogether() {
         TestAuthority authority = new TestAuthority(directory, "ca");
         TestAuthority others = new TestAuthority(directory, "others");

@@ -1,7 +1,6 @@
 package io.nextval.server.golden;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.TestCluster;
 import io.nextval.testkit.golden.GoldenFile;
 import io.nextval.testkit.golden.GoldenRunner;
@@ -19,7 +18,6 @@ import java.util.List;
 /** The golden files, over JDBC, on three server processes. */
 @Timeout(300)
 @Tag("thorough")
-@Extended
 class GoldenFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 

@@ -2,7 +2,6 @@ package io.nextval.server.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Waits;
 import io.nextval.testkit.golden.GoldenCase;
 import io.nextval.testkit.golden.GoldenFile;
 import io.nextval.testkit.golden.GoldenRunner;
@@ -18,7 +17,6 @@ import java.util.List;
 
 /** The golden files, over JDBC, on one node. */
 @Timeout(120)
-@Waits
 class GoldenIT {
     private static final String URL = "jdbc:nextval:mem:GoldenIT";
     private static final int STATEMENTS_MIN = 1_000;

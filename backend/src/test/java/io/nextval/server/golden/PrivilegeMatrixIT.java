@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.golden.GoldenRunner;
 import io.nextval.testkit.golden.PrivilegeMatrix;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import java.util.List;
 
 /** Who may do what, over JDBC, on one node: {@code privileges.txt}. */
 @Timeout(120)
+@Tag("thorough")
 class PrivilegeMatrixIT {
     private static final String URL = "jdbc:nextval:mem:PrivilegeMatrixIT";
     private static final int CELLS_MIN = 200;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import java.util.concurrent.Future;
 
 /** What keeps idempotency keys, what forgets them and says so, and the quotas on them. */
 @Timeout(90)
+@Tag("thorough")
 class KeptKeysIT {
     private final String url = "jdbc:nextval:mem:KeptKeysIT-" + UUID.randomUUID();
 

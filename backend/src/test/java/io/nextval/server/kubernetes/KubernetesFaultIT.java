@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.nextval.server.fault.OperatingPage;
 import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.Leftovers;
 
 import org.junit.jupiter.api.AfterEach;
@@ -37,11 +36,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 @Timeout(1200)
 @Tag("thorough")
+@Tag("kubernetes")
 @EnabledIfSystemProperty(
         named = KubernetesFaultIT.PROGRAMS,
         matches = ".+",
         disabledReason = "needs the programs that .ci/kubernetes installs")
-@Extended
 final class KubernetesFaultIT {
     static final String PROGRAMS = "nextval.kubernetes";
 

@@ -14,6 +14,7 @@ import io.nextval.testkit.Distribution;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * Runs the commands of the backup unit and of the CronJob against a node with TLS and passwords.
  */
 @Timeout(240)
+@Tag("thorough")
 final class ScheduledBackupIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final Path ASSEMBLY = Pod.DOCKER.resolve("../src/main/assembly");

@@ -49,6 +49,7 @@ import java.util.regex.Pattern;
 
 /** The first user of a cluster, and who gets in after it, on a node with the driver. */
 @Timeout(240)
+@Tag("thorough")
 final class LoginIT {
     private static final String WRONG_PASSWORD = "outcome=\"28P01 wrong password\"";
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -203,7 +204,6 @@ final class LoginIT {
 
     /** The driver refuses to hash more often than it takes for reasonable. */
     @Test
-    @Tag("thorough")
     void letsInWhoHasTheMostIterationsThatAVerifierMayHave() throws Exception {
         Node node = start(passwordFile("secret"));
         int most = ServerLimits.SCRAM_ITERATIONS_MAX.asInt();

@@ -8,8 +8,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A test that waits most of its time, for something to time out or to be held. The build runs
- * several such classes at once, each in a JVM of its own, and all others one after the other.
+ * A test that spends most of its time waiting, for example for a timeout. The module {@code
+ * backend} runs these integration tests four classes at a time, and the others two at a time.
  */
 @Tag("waits")
 @Target(ElementType.TYPE)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.nextval.testkit.Sql;
 import io.nextval.timeouts.Timeouts;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /** Dumps, imports and reconciliations that must be refused before they change anything. */
 @Timeout(120)
+@Tag("thorough")
 final class ConflictsIT {
     private final String old = "jdbc:nextval:mem:conflicts-" + UUID.randomUUID();
     private final String here = old + "-here";

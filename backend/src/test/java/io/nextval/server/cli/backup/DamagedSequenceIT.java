@@ -16,6 +16,7 @@ import io.nextval.sql.Days;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import java.util.UUID;
 
 /** A damaged sequence stops nothing but its own draws, is visible, and is repaired or restored. */
 @Timeout(120)
+@Tag("thorough")
 final class DamagedSequenceIT {
 
     private static final String REPAIR = "SELECT advance('public.s_1', 11, series => 'x')";

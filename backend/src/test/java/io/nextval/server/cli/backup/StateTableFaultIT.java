@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Spread;
@@ -136,7 +135,6 @@ final class StateTableFaultIT {
 
     @ParameterizedTest
     @MethodSource("releases")
-    @Extended
     void upgrade(Optional<Distribution> release) throws Exception {
         assumeTrue(release.isPresent(), "no released version in -Dnextval.released");
         TestCluster cluster = clusters.prepare(1);
@@ -172,7 +170,6 @@ final class StateTableFaultIT {
     }
 
     @Test
-    @Extended
     void datesFollowTheWallClockAcrossAFailoverAndARestart() throws Exception {
         TestCluster cluster = clusters.start(3);
         String url = cluster.url();

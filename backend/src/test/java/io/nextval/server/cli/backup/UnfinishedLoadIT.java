@@ -8,6 +8,7 @@ import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.ReadOptions;
 import io.nextval.testkit.Sql;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import java.util.UUID;
 
 /** Imports of closed periods, imports with refused batches, and imports into a cluster in use. */
 @Timeout(120)
+@Tag("thorough")
 final class UnfinishedLoadIT {
 
     private static final String YEARLY = "CREATE SEQUENCE inv PER YEAR FORMAT '{YYYY}-{N:4}'";

@@ -5,11 +5,13 @@ import static io.nextval.server.cli.console.TypedConsole.PROMPT;
 
 import io.nextval.server.cli.connect.Target;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the console asks the catalog for, on an embedded node. */
 @Timeout(240)
+@Tag("thorough")
 final class ConsoleCatalogIT {
     private static final Target MEMORY = Target.of("jdbc:nextval:mem:console-catalog", null, null);
 

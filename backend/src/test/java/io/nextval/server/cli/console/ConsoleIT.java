@@ -14,6 +14,7 @@ import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
 import io.nextval.testkit.Waits;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import java.util.Map;
 
 /** The console as a person at a terminal has it, on an embedded node. */
 @Timeout(240)
+@Tag("thorough")
 @Waits
 final class ConsoleIT {
     private static final Target MEMORY = Target.of("jdbc:nextval:mem:console", null, null);

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.fault.OperatingPage;
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NextvalScript;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
@@ -39,7 +38,6 @@ import java.util.stream.IntStream;
 /** One group loses its quorum while three of five nodes live; docs/recovery.md is followed. */
 @Timeout(400)
 @Tag("thorough")
-@Extended
 final class LostGroupFaultIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String TWO_GROUPS = "-Dnextval.raft.groups=2";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
@@ -76,7 +75,6 @@ final class RecoverFaultIT {
 
     /** The others had handed out thousands of numbers that it never heard of. */
     @Test
-    @Extended
     void goesOnFromADirectoryThatLacksTheNewestNumbersIfTheMarginCoversThem() throws Exception {
         TestCluster cluster = cluster();
         NodeProcess left = cluster.nodes().get(0);

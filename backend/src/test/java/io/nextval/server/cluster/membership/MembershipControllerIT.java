@@ -29,6 +29,7 @@ import java.util.List;
 
 /** Nodes come to a cluster and go, and the numbers go on. */
 @Timeout(240)
+@Tag("thorough")
 class MembershipControllerIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int ORDERS = 1;
@@ -78,7 +79,6 @@ class MembershipControllerIT {
 
     /** It has all that the member has. */
     @Test
-    @Tag("thorough")
     void aLearnerDoesNotTakeOverFromTheOnlyMember() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
@@ -98,7 +98,6 @@ class MembershipControllerIT {
     }
 
     @Test
-    @Tag("thorough")
     void aClusterThatGrowsToFiveNodesHasFiveVotersUnlessReplicasIsThree() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
@@ -131,7 +130,6 @@ class MembershipControllerIT {
     }
 
     @Test
-    @Tag("thorough")
     void aRemovalIsDoneOnceThoughTheCatalogsLeaderEndsMeanwhile() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
@@ -153,7 +151,6 @@ class MembershipControllerIT {
     }
 
     @Test
-    @Tag("thorough")
     void nodesJoinOneThatHasMoved() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);
@@ -192,7 +189,6 @@ class MembershipControllerIT {
     }
 
     @Test
-    @Tag("thorough")
     void aRemovedNodeThatComesBackWithItsOldDirectoryEnds() {
         try (GrowingCluster cluster = new GrowingCluster(directory)) {
             create(cluster);

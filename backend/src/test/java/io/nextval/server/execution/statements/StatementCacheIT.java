@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.server.execution.LiveNode;
 import io.nextval.wire.Compile;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import java.util.Set;
 
 /** A text that is executed again and again is compiled once by a client, and parsed once at all. */
 @Timeout(120)
+@Tag("thorough")
 class StatementCacheIT {
     private static final int CLIENTS = 3;
     private static final int CONNECTIONS = 3;

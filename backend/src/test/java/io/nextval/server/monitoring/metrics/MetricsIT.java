@@ -8,6 +8,7 @@ import io.nextval.testkit.Sql;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +35,7 @@ import java.util.zip.GZIPInputStream;
 /** What a cluster in use shows to Prometheus: what {@link Metric} lists, and so the page. */
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class MetricsIT {
     private static final int DRAWN = 30;
     private static final Pattern SAMPLE =

@@ -10,6 +10,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import java.util.Map;
 
 /** A member of pg_monitor sees every figure, and no key. */
 @Timeout(180)
+@Tag("thorough")
 final class MonitorIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final String KEY = "secret order";

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Readme;
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.FreePorts;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
 
 /** Two shards draw their ids from a cluster whose nodes are killed and frozen. */
 @Timeout(300)
-@Extended
 final class ColumnDefaultFaultIT {
     private static final int ROWS = 150;
 

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Seed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,9 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /** Invoices get numbers by their keys, while clerks and nodes are killed at random. */
-@Tag("thorough")
 @Timeout(240)
-@Extended
 final class KeyedClerksFaultIT {
     private static final int CLERKS = 4;
     private static final int DEATHS_WITH_A_NODE_LOST = 2;

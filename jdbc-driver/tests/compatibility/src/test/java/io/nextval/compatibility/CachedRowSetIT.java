@@ -2,7 +2,6 @@ package io.nextval.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,7 +20,6 @@ import javax.sql.rowset.RowSetProvider;
 
 /** The JDK's own row sets: results that outlive their connection. */
 @Timeout(60)
-@Tag("thorough")
 final class CachedRowSetIT {
     private static final String URL = "jdbc:nextval:mem:CachedRowSetIT";
 

@@ -13,7 +13,6 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,7 +22,6 @@ import java.sql.SQLException;
 
 /** jOOQ in its PostgreSQL dialect. */
 @Timeout(60)
-@Tag("thorough")
 final class JooqIT {
     private static final Sequence<Long> ORDERS =
             DSL.sequence(DSL.name("public", "orders"), SQLDataType.BIGINT);

@@ -6,13 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
-import io.nextval.testkit.Extended;
-
 import org.apache.commons.dbcp2.BasicDataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +21,6 @@ import javax.sql.DataSource;
 
 /** What the borrower of a pool learns when no node can be reached any more. */
 @Timeout(60)
-@Tag("thorough")
 final class LostClusterIT {
     /** For how long HikariCP hands a connection out again without a look at it. */
     private static final String TRUSTED = "com.zaxxer.hikari.aliveBypassWindowMs";
@@ -56,7 +52,6 @@ final class LostClusterIT {
     }
 
     @Test
-    @Extended
     void dbcp2SaysItWhenTheDriverHasTriedForLongEnough() throws SQLException {
         try (BasicDataSource pool = new BasicDataSource()) {
             pool.setUrl(node.url() + "?retryTimeout=3000");

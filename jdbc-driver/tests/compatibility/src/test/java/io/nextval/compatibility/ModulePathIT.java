@@ -2,7 +2,6 @@ package io.nextval.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 
 /** A program of modules, compiled and run by the JDK of the tests. */
 @Timeout(120)
-@Tag("thorough")
 final class ModulePathIT {
     /** It knows the driver as an application does: not at all. */
     private static final String MODULE = "module shop { requires java.sql; }";

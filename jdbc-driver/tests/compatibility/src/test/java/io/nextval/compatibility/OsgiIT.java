@@ -3,7 +3,6 @@ package io.nextval.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.apache.felix.framework.FrameworkFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +18,6 @@ import java.util.Properties;
 
 /** The jar as a bundle in Apache Felix, alone with the classes of the JDK. */
 @Timeout(60)
-@Tag("thorough")
 final class OsgiIT {
     @TempDir private Path folder = Path.of("");
 

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeAddress;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Pools under load while servers fail: what the application behind them sees. */
 @Timeout(400)
-@Tag("thorough")
 final class PoolFaultIT {
     private static final String SEQUENCE = "orders";
     private static final int CONNECTIONS = 8;
@@ -44,7 +41,6 @@ final class PoolFaultIT {
     @RegisterExtension final Clusters clusters = new Clusters();
 
     @Test
-    @Extended
     void noErrorReachesTheApplicationWhateverHappensToTheNodes() throws Exception {
         TestCluster cluster = clusters.start(3);
         int group;

@@ -3,7 +3,6 @@ package io.nextval.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -30,7 +29,6 @@ import java.sql.SQLException;
 
 /** SchemaCrawler, which asks for everything that DatabaseMetaData has. */
 @Timeout(60)
-@Tag("thorough")
 final class SchemaCrawlerIT {
     private static final DriverManagerDataSource SOURCE =
             new DriverManagerDataSource("jdbc:nextval:mem:SchemaCrawlerIT");

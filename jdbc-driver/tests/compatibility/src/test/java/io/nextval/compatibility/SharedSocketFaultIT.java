@@ -6,11 +6,9 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,8 +30,6 @@ import java.util.TreeMap;
 /** How many sockets a big pool costs, counted where the system keeps them. */
 @Timeout(180)
 @EnabledOnOs(OS.LINUX)
-@Tag("thorough")
-@Extended
 final class SharedSocketFaultIT {
     private static final int CONNECTIONS = 200;
     private static final int SEQUENCES = 12;

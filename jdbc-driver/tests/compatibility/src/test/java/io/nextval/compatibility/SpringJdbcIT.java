@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +26,6 @@ import java.util.List;
 
 /** Spring's JdbcTemplate, JdbcClient, key incrementers, transactions and error translation. */
 @Timeout(60)
-@Tag("thorough")
 final class SpringJdbcIT {
     private final DriverManagerDataSource source =
             new DriverManagerDataSource("jdbc:nextval:mem:SpringJdbcIT");

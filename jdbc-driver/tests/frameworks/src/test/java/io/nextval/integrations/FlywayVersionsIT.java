@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,6 @@ import java.util.stream.Stream;
 
 /** Flyway of several versions, with the driver on its class path and URLs as text. */
 @Timeout(60)
-@Tag("thorough")
 final class FlywayVersionsIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("flyway_versions");
 

@@ -6,12 +6,10 @@ import static org.awaitility.Awaitility.await;
 import com.zaxxer.hikari.HikariDataSource;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
 import org.hibernate.SessionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,8 +26,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Hibernate inserts into PostgreSQL through the wrapping driver while the cluster fails over. */
 @Timeout(240)
-@Tag("thorough")
-@Extended
 final class HibernateFaultIT {
     private static final int WRITERS = 4;
     private static final int ROWS_EACH = 3;

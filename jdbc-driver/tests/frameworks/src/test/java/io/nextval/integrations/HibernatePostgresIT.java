@@ -10,7 +10,6 @@ import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +21,6 @@ import java.util.stream.LongStream;
 
 /** Hibernate on PostgreSQL through the wrapping driver. */
 @Timeout(60)
-@Tag("thorough")
 final class HibernatePostgresIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:HibernatePostgresIT";
     private static final int ROWS = 120;

@@ -15,7 +15,6 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,7 +23,6 @@ import java.sql.SQLException;
 
 /** jOOQ on PostgreSQL through the wrapping driver. */
 @Timeout(60)
-@Tag("thorough")
 final class JooqIT {
     private static final Sequence<Long> ORDER_IDS =
             DSL.sequence(DSL.name("orders"), SQLDataType.BIGINT);

@@ -12,14 +12,12 @@ import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 import liquibase.resource.ClassLoaderResourceAccessor;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Liquibase on PostgreSQL through the wrapping driver. */
 @Timeout(60)
-@Tag("thorough")
 final class LiquibaseIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:LiquibaseIT";
 

@@ -9,7 +9,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeAddress;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,7 +25,6 @@ import java.util.List;
 
 /** The wrapping driver with a cluster that wants a login, which is not the database's. */
 @Timeout(180)
-@Tag("thorough")
 final class LoginFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

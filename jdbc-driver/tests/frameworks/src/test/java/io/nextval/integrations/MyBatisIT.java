@@ -17,7 +17,6 @@ import org.apache.ibatis.session.SqlSession;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
 import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ import java.sql.SQLFeatureNotSupportedException;
 
 /** MyBatis on PostgreSQL through the wrapping driver. */
 @Timeout(60)
-@Tag("thorough")
 final class MyBatisIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:MyBatisIT";
 

@@ -16,7 +16,6 @@ import org.hibernate.dialect.MySQLDialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,7 +37,6 @@ import java.util.stream.LongStream;
 /** MySQL's driver behind {@code jdbc:nextval:mysql:}, with a MariaDB server as its MySQL. */
 @Timeout(120)
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
-@Tag("thorough")
 final class MySqlDriverIT {
     private static final String CLUSTER = "mem:MySqlDriverIT";
     private static final String NEXTVAL = "jdbc:nextval:" + CLUSTER;

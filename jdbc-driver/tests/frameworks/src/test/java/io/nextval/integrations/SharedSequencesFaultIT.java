@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.TestCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,8 +17,6 @@ import java.util.Optional;
 
 /** As long as a node is of the released version, which knows no databases, they stay unnamed. */
 @Timeout(240)
-@Tag("thorough")
-@Extended
 final class SharedSequencesFaultIT {
     @RegisterExtension static final Postgres POSTGRES = new Postgres("shared_fault");
     @RegisterExtension final Clusters clusters = new Clusters();

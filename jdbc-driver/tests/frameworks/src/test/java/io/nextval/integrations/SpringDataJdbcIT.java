@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,7 +33,6 @@ import javax.sql.DataSource;
 
 /** Spring Data JDBC on PostgreSQL through the wrapping driver. */
 @Timeout(60)
-@Tag("thorough")
 final class SpringDataJdbcIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:SpringDataJdbcIT";
 

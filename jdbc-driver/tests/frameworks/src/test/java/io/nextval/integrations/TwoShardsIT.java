@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,7 +20,6 @@ import java.util.concurrent.Future;
 
 /** One sequence for two PostgreSQL databases, in which many threads insert at the same time. */
 @Timeout(60)
-@Tag("thorough")
 final class TwoShardsIT {
     private static final String CLUSTER = "mem:TwoShardsIT";
     private static final int THREADS = 8;

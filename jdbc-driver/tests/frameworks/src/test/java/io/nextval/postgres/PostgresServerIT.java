@@ -3,10 +3,8 @@ package io.nextval.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.nextval.testkit.Extended;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,8 +20,6 @@ import java.util.List;
 
 /** The server of the tests themselves, when something else has its port. */
 @Timeout(180)
-@Tag("thorough")
-@Extended
 final class PostgresServerIT {
     private static final Duration SHORT = Duration.ofSeconds(2);
 

@@ -2,7 +2,6 @@ package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -11,7 +10,6 @@ import java.sql.DriverManager;
 
 /** {@code nextval import} from H2, and the rules for names, bounds and formats. */
 @Timeout(120)
-@Tag("thorough")
 final class H2ImportIT {
     private static final String TO = "jdbc:nextval:mem:import-h2-";
 

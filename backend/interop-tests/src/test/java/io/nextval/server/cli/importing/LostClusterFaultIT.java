@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.TestCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,8 +23,6 @@ import java.util.TreeMap;
 
 /** {@code nextval import} whose cluster dies under it. */
 @Timeout(400)
-@Tag("thorough")
-@Extended
 final class LostClusterFaultIT {
     /** How many sequences come before and behind the one at which the nodes are killed. */
     private static final int EACH = 20;

@@ -2,7 +2,6 @@ package io.nextval.server.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,7 +11,6 @@ import java.util.List;
 
 /** The queries for Oracle, on an H2 whose tables have the names and columns of Oracle's views. */
 @Timeout(120)
-@Tag("thorough")
 final class OracleCatalogIT {
     private static final String TO = "jdbc:nextval:mem:import-oracle";
     private static final String BOUND = "9".repeat(28);

@@ -7,7 +7,6 @@ import io.nextval.server.cli.importing.script.Dialect;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -24,7 +23,6 @@ import java.sql.SQLException;
 /** The import of a script gives what the import of a PostgreSQL gives that has run it, or fails. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
 final class PostgresScriptsIT {
     private final EmbeddedPostgres server;
 

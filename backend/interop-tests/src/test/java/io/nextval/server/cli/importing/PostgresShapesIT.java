@@ -9,7 +9,6 @@ import io.nextval.server.node.Node;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +28,6 @@ import java.util.regex.Pattern;
 /** {@code nextval import} from PostgreSQL: names and tables of all shapes, and the page's table. */
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
 final class PostgresShapesIT {
     private static final Path PAGE =
             Path.of(System.getProperty("basedir", ""), "../../docs/migrating.md");

@@ -3,11 +3,9 @@ package io.nextval.server.cli.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,8 +31,6 @@ import java.util.UUID;
  * invoices were written than its backup has.
  */
 @Timeout(300)
-@Tag("thorough")
-@Extended
 final class RestoreDrillFaultIT {
     private static final Path MANUAL =
             Path.of(System.getProperty("basedir", ""), "../../docs/keys.md");

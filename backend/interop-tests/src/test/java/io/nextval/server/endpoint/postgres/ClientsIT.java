@@ -13,7 +13,6 @@ import io.nextval.timeouts.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,6 @@ import java.util.concurrent.TimeUnit;
  * line for each thing. {@code .ci/clients} installs them; one that is missing is skipped loudly.
  * The table in docs/postgres.md has the results.
  */
-@Tag("thorough")
 @Timeout(180)
 final class ClientsIT {
     private static final Path DOC = Path.of("../../docs/postgres.md");

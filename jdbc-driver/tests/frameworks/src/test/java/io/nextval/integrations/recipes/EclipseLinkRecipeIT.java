@@ -10,7 +10,6 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Persistence;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +21,6 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 @Timeout(60)
-@Tag("thorough")
 final class EclipseLinkRecipeIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:EclipseLinkRecipeIT";
     private static final int ROWS = 70;

@@ -16,7 +16,6 @@ import org.jetbrains.exposed.v1.jdbc.ExposedConnectionImpl;
 import org.jetbrains.exposed.v1.jdbc.QueriesKt;
 import org.jetbrains.exposed.v1.jdbc.transactions.TransactionManager;
 import org.jetbrains.exposed.v1.jdbc.transactions.TransactionsKt;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,7 +25,6 @@ import java.util.List;
 
 /** The recipe for Exposed, with the arguments that Kotlin supplies by default. */
 @Timeout(60)
-@Tag("thorough")
 final class ExposedRecipeIT {
     private static final String CLUSTER = "mem:ExposedRecipeIT";
 

@@ -6,7 +6,6 @@ import io.nextval.integrations.Postgres;
 import io.nextval.integrations.Sql;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,7 +17,6 @@ import java.sql.SQLException;
 import java.util.List;
 
 @Timeout(60)
-@Tag("thorough")
 final class JooqRecipeIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:JooqRecipeIT";
 

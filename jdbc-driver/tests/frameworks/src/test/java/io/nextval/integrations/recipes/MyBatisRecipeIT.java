@@ -14,7 +14,6 @@ import org.apache.ibatis.session.SqlSessionFactory;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
 import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Objects;
 
 @Timeout(60)
-@Tag("thorough")
 final class MyBatisRecipeIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:MyBatisRecipeIT";
 

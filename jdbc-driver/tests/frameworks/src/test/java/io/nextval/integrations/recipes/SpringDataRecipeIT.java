@@ -6,7 +6,6 @@ import io.nextval.integrations.Postgres;
 import io.nextval.integrations.Sql;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,7 +27,6 @@ import java.util.List;
 import javax.sql.DataSource;
 
 @Timeout(60)
-@Tag("thorough")
 final class SpringDataRecipeIT {
     private static final String NEXTVAL = "jdbc:nextval:mem:SpringDataRecipeIT";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.nextval.hibernate.NextvalDialect;
 import io.nextval.hibernate.NextvalMySQLDialect;
-import io.nextval.testkit.Extended;
 
 import org.hibernate.SessionFactory;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -57,7 +56,6 @@ final class NextvalDialectIT {
     }
 
     @Test
-    @Extended
     void checksIncrementsWhenItStarts() throws SQLException {
         Map<String, Object> strict =
                 Map.of("hibernate.id.sequence.increment_size_mismatch_strategy", "exception");

@@ -9,7 +9,6 @@ import io.nextval.server.config.Advertised;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
-import io.nextval.testkit.Extended;
 
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -35,7 +34,6 @@ import java.util.function.Supplier;
  */
 @Timeout(300)
 @TestInstance(Lifecycle.PER_CLASS)
-@Extended
 final class RoundTripsIT {
     private static final int ROWS = 10_000;
     private static final String HEAD = "| generator |";

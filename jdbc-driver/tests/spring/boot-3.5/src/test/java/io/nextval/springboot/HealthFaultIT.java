@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.testkit.Clusters;
-import io.nextval.testkit.Extended;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,8 +24,6 @@ import java.util.Objects;
 
 /** {@code /actuator/health} over a pool of Nextval while servers fail and return. */
 @Timeout(240)
-@Tag("thorough")
-@Extended
 final class HealthFaultIT {
     private static final String DB = "/actuator/health/db";
     private static final String ORDERS = "/actuator/health/orders";

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,7 +19,6 @@ import java.sql.SQLTransientException;
 
 /** A cluster that cannot be reached, and URLs that cannot be read. */
 @Timeout(60)
-@Tag("thorough")
 final class UnreachableIT {
     @Test
     void statementsThatAreNotOursRunAndThePoolKeepsTheConnection()

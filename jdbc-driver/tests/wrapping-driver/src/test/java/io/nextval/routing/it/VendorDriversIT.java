@@ -3,7 +3,6 @@ package io.nextval.routing.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import java.sql.SQLException;
  * of ours, and goes where the URL says.
  */
 @Timeout(60)
-@Tag("thorough")
 final class VendorDriversIT {
     private static final String CLUSTER = "nextval.cluster=mem:VendorDriversIT";
 
