@@ -4,71 +4,100 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Every test that the documents name as evidence, {@code Class#method}, exists. */
+/** CI runs every test that the documents cite as evidence, as {@code Class#method}. */
 @Timeout(30)
 class DocumentedTestsTest {
-    private static final Pattern NAME = Pattern.compile("\\b([A-Z]\\w+(?:Test|IT))#(\\w+)");
+    private static final Path ROOT = OperatingPage.DOCS.resolve("..").toAbsolutePath().normalize();
+    private static final Pattern NAME =
+            Pattern.compile("\\b([A-Z]\\w+(?:Test|IT|Soak|Bench))#(\\w+)");
 
-    @Test
-    void theTestsThatTheGuaranteesNameExist() throws IOException {
-        assertNamedTestsExist(List.of(root().resolve("docs/guarantees.md")));
-    }
-
-    @Test
-    void theTestsThatTheRaftDesignNamesExist() throws IOException {
-        assertNamedTestsExist(List.of(root().resolve("docs/decisions/raft.md")));
-    }
-
-    private static void assertNamedTestsExist(List<Path> documents) throws IOException {
-        Map<String, String> sources = testSources();
-        List<String> missing = new ArrayList<>();
-        int found = 0;
-        for (Path document : documents) {
-            Matcher matcher = NAME.matcher(Files.readString(document));
-            while (matcher.find()) {
-                String source = sources.getOrDefault(matcher.group(1), "");
-                if (source.contains("void " + matcher.group(2) + "(")) {
-                    found++;
-                } else {
-                    missing.add(document.getFileName() + ": " + matcher.group());
-                }
+    @ParameterizedTest
+    @ValueSource(strings = {"guarantees.md", "decisions/raft.md", "planted-bugs"})
+    void ciRunsEveryCitedTest(String documents) throws IOException {
+        StringBuilder text = new StringBuilder();
+        try (Stream<Path> files = Files.walk(OperatingPage.DOCS.resolve(documents))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                text.append(Files.readString(file)).append('\n');
             }
         }
-        assertThat(missing).isEmpty();
-        assertThat(found).isPositive();
+        assertThat(text).containsPattern(NAME);
+        assertThat(notRun(ROOT, text.toString())).isEmpty();
     }
 
-    private static Map<String, String> testSources() throws IOException {
-        Map<String, String> sources = new LinkedHashMap<>();
-        for (String directory : List.of("sql", "jdbc-driver", "backend", "examples")) {
-            try (Stream<Path> files = Files.walk(root().resolve(directory))) {
-                for (Path file : files.filter(DocumentedTestsTest::isTestSource).toList()) {
-                    String name = file.getFileName().toString().replace(".java", "");
-                    sources.merge(name, Files.readString(file), String::concat);
+    @Test
+    void reportsCitedTestsThatThisBuildLeavesOut() throws IOException {
+        String text =
+                """
+                KubernetesFaultIT#eachCommandDoesWhatThePageSays
+                DocumentedTestsTest#ciRunsEveryCitedTest
+                DocumentedTestsTest#renamed
+                DocumentedTestsTest#write
+                EtcdBench#measures
+                """;
+        assertThat(notRun(ROOT, text))
+                .containsExactly(
+                        "eachCommandDoesWhatThePageSays: CI excludes its tag",
+                        "renamed: no module that CI builds has it",
+                        "write: it is not a test",
+                        "measures: CI runs no class of this kind");
+    }
+
+    @Test
+    void reportsDisabledTestsAllowedSkipsAndModulesOfOtherProfiles(@TempDir Path root)
+            throws IOException {
+        write(
+                root.resolve("pom.xml"),
+                """
+                <profile><id>thorough</id><module>built</module></profile>
+                <profile><id>bench</id><module>other</module></profile>
+                """);
+        write(root.resolve(".ci/run"), "");
+        write(root.resolve(".ci/allowed-skips"), "thorough a.*IT#skipped a reason");
+        write(root.resolve("other/src/test/java/OtherIT.java"), "@Test void elsewhere() {}");
+        write(
+                root.resolve("built/src/test/java/a/BuiltIT.java"),
+                """
+                class BuiltIT {
+                    @Test @Disabled void off() {}
+
+                    @Test void runs() {}
+
+                    @Test void skipped() {}
                 }
-            }
+                """);
+
+        assertThat(notRun(root, "BuiltIT#off BuiltIT#runs BuiltIT#skipped OtherIT#elsewhere"))
+                .containsExactly(
+                        "off: it is disabled",
+                        "skipped: CI may skip it",
+                        "elsewhere: no module that CI builds has it");
+    }
+
+    private static List<String> notRun(Path root, String text) throws IOException {
+        TestsOfCi ci = new TestsOfCi(root);
+        List<String> problems = new ArrayList<>();
+        for (MatchResult name : NAME.matcher(text).results().toList()) {
+            ci.whyNotRun(name.group(1), name.group(2))
+                    .ifPresent(reason -> problems.add(name.group(2) + ": " + reason));
         }
-        return sources;
+        return problems;
     }
 
-    private static boolean isTestSource(Path file) {
-        return file.toString().endsWith(".java") && file.toString().contains("/src/test/java/");
-    }
-
-    private static Path root() {
-        Path here = Path.of("").toAbsolutePath();
-        return Files.isDirectory(here.resolve("docs")) ? here : here.resolve("..").normalize();
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
     }
 }

@@ -1,0 +1,104 @@
+package io.nextval.server.fault;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads from the sources, the poms and {@code .ci} whether CI runs a test. A test that an
+ * assumption skips needs no check here, because such a skip fails CI unless it is listed.
+ */
+final class TestsOfCi {
+    private static final Pattern OTHER_PROFILE =
+            Pattern.compile("(?s)<profile>(?:(?!</profile>|<id>(?:all|thorough)<).)*+</profile>");
+    private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
+    private static final Pattern EXCLUDED_TAGS = Pattern.compile("-DexcludedGroups=([\\w,-]+)");
+    private static final Pattern ALLOWED_SKIP =
+            Pattern.compile("(?m)^(?:quick|thorough)\\s+(\\S+)");
+    private static final Pattern CLASS = Pattern.compile("(?m)^(?:public |final )*class ");
+    private static final Pattern TEST =
+            Pattern.compile("@(Test|ParameterizedTest|RepeatedTest|Property|FuzzTest)\\b");
+
+    private final List<Path> sources = new ArrayList<>();
+    private final String classNames;
+    private final List<String> excludedTags;
+    private final List<String> allowedSkips;
+
+    TestsOfCi(Path root) throws IOException {
+        String pom =
+                OTHER_PROFILE.matcher(Files.readString(root.resolve("pom.xml"))).replaceAll("");
+        for (String module : matches(MODULE, pom)) {
+            Path tests = root.resolve(module).resolve("src/test/java");
+            if (Files.isDirectory(tests)) {
+                try (Stream<Path> files = Files.walk(tests)) {
+                    files.forEach(sources::add);
+                }
+            }
+        }
+        String run = Files.readString(root.resolve(".ci/run"));
+        classNames = run.contains(" -Pfaults ") ? ".*(Test|IT|Soak)" : ".*(Test|IT)";
+        excludedTags =
+                matches(EXCLUDED_TAGS, run).stream()
+                        .flatMap(tags -> Stream.of(tags.split(",", -1)))
+                        .toList();
+        allowedSkips = matches(ALLOWED_SKIP, Files.readString(root.resolve(".ci/allowed-skips")));
+    }
+
+    /** Why CI does not run a method of the class with this simple name; empty if it does. */
+    Optional<String> whyNotRun(String type, String method) throws IOException {
+        if (!type.matches(classNames)) {
+            return Optional.of("CI runs no class of this kind");
+        }
+        for (Path file : sources) {
+            if (file.endsWith(type + ".java")) {
+                String source = Files.readString(file);
+                int declaration = source.indexOf("void " + method + "(");
+                if (declaration >= 0) {
+                    return whyNotRun(annotations(source, declaration), name(file), method);
+                }
+            }
+        }
+        return Optional.of("no module that CI builds has it");
+    }
+
+    private Optional<String> whyNotRun(String annotations, String type, String method) {
+        if (!TEST.matcher(annotations).find()) {
+            return Optional.of("it is not a test");
+        }
+        if (annotations.matches("(?s).*@Disabled\\b.*")) {
+            return Optional.of("it is disabled");
+        }
+        if (excludedTags.stream().anyMatch(tag -> annotations.contains("@Tag(\"" + tag + "\")"))) {
+            return Optional.of("CI excludes its tag");
+        }
+        for (String skip : allowedSkips) {
+            if ((type + "#" + method)
+                    .matches(Pattern.quote(skip).replace("*", "\\E.*\\Q") + "(#.*)?")) {
+                return Optional.of("CI may skip it");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The text before the class, and the paragraph before the method. */
+    private static String annotations(String source, int method) {
+        Matcher type = CLASS.matcher(source);
+        int start = type.find() ? type.start() : 0;
+        return source.substring(0, start)
+                + source.substring(Math.max(start, source.lastIndexOf("\n\n", method)), method);
+    }
+
+    private static String name(Path file) {
+        return file.toString().replaceAll(".*/src/test/java/|\\.java$", "").replace('/', '.');
+    }
+
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+}
