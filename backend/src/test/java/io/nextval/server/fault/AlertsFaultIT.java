@@ -11,6 +11,7 @@ import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.cli.backup.StoppedRelease;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeAddress;
@@ -48,6 +49,7 @@ import java.util.stream.Collectors;
  */
 @Timeout(600)
 @Tag("thorough")
+@Alone
 class AlertsFaultIT {
     private static final Path RULES =
             Path.of(System.getProperty("basedir", "."))
@@ -220,6 +222,13 @@ class AlertsFaultIT {
                         () ->
                                 prometheus.query("nextval_node_info").size()
                                         == cluster.nodes().size());
+        // The first scrape of a node loads many classes, and may time out.
+        await("no node is reported as down")
+                .atMost(LIMIT)
+                .until(
+                        () ->
+                                names(prometheus.firing()).stream()
+                                        .noneMatch(name -> name.endsWith("Down")));
         return prometheus;
     }
 
