@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.nextval.server.command.BarrierCommand;
-import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.consensus.raft.GroupReplica;
-import io.nextval.server.state.Answer;
 import io.nextval.testkit.Waits;
 
 import org.junit.jupiter.api.Tag;
@@ -17,16 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Leadership transfers in a cluster whose nodes n1 and n2 are in one zone, and n3 in another. */
+/** Real replicas report their load to the planner, whose rules the simulation tests. */
 @Timeout(180)
 @Tag("thorough")
 @Waits
 final class LeaderBalancerIT {
-    private static final Map<String, String> ZONES =
-            Map.of("n1", "east", "n2", "east", "n3", "west");
+
     private static final List<String> LAYOUT = List.of("n1", "n2", "n3", "n1");
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -35,8 +31,7 @@ final class LeaderBalancerIT {
     @Test
     void separatesTwoBusyGroupsAndKeepsThemApart() {
         try (InProcessCluster cluster = new InProcessCluster(directory)) {
-            // Balancing by load needs a recent command in the log; a full node writes its budget.
-            setZone(cluster, "");
+
             await().atMost(LIMIT).until(() -> leaders(cluster), LAYOUT::equals);
 
             // A new leader keeps a group for 3 s in any case.
@@ -54,29 +49,6 @@ final class LeaderBalancerIT {
             assertThat(leaders.get(0)).isNotEqualTo(leaders.get(3));
             assertThat(leaders.subList(1, 3)).isEqualTo(LAYOUT.subList(1, 3));
         }
-    }
-
-    @Test
-    void theLeaderZoneLeadsUntilNoneOfItsNodesCan() {
-        try (InProcessCluster cluster =
-                new InProcessCluster(directory, InProcessCluster.places(), ZONES)) {
-            setZone(cluster, "west");
-            await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(leaders(cluster)).containsOnly("n3"));
-
-            cluster.stop(cluster.node("n3"));
-
-            await().atMost(LIMIT)
-                    .untilAsserted(
-                            () ->
-                                    assertThat(leaders(cluster).subList(1, 4))
-                                            .containsOnly("n1", "n2"));
-        }
-    }
-
-    private static void setZone(InProcessCluster cluster, String zone) {
-        assertThat(cluster.ask(0, new SetLeaderZoneCommand(cluster.ticket(0), zone)))
-                .isInstanceOf(Answer.Done.class);
     }
 
     private static void load(InProcessCluster cluster, int group) {

@@ -246,7 +246,9 @@ class DiskFaultIT {
             cluster.awaitLeadersWhereTheyBelong();
             callers.assertWaitedAtMost(WAIT_MAX);
         }
-        assertThat(sick.errors()).contains("the disk of this node is slow").doesNotContain(OVERDUE);
+        assertThat(sick.errors())
+                .contains("node " + sick.id() + " has a slow disk")
+                .doesNotContain(OVERDUE);
     }
 
     @Test
@@ -261,7 +263,8 @@ class DiskFaultIT {
             callers.awaitAnswers(6);
             callers.assertWaitedAtMost(WAIT_MAX);
             assertThat(cluster.nodes()).noneMatch(node -> node.errors().contains(OVERDUE));
-            assertThat(cluster.nodes()).noneMatch(node -> node.errors().contains("node is slow"));
+            assertThat(cluster.nodes())
+                    .noneMatch(node -> node.errors().contains("has a slow disk"));
 
             machines.values().forEach(machine -> machine.disk(Disk.HUNG));
             await().during(Duration.ofSeconds(3))
@@ -272,28 +275,6 @@ class DiskFaultIT {
                                             .allMatch(n -> n.errors().contains(OVERDUE)));
             machines.values().forEach(machine -> machine.disk(Disk.HEALTHY));
             callers.awaitAnswers(20);
-        }
-    }
-
-    @Test
-    void leadersAreNotRebalancedAmongSlowDisks() throws Exception {
-        TestCluster cluster = start(3);
-        cluster.awaitLeadersWhereTheyBelong();
-        int group = cluster.groupOf("orders");
-        NodeProcess leader = cluster.leaderOf(group);
-        NodeProcess preferred = others(cluster, leader).get(0);
-        try (DiskCallers callers = new DiskCallers("orders")) {
-            callers.jdbc(cluster.url());
-            machines.values().forEach(machine -> machine.disk(Disk.SLOW));
-            callers.awaitAnswers(6);
-
-            prefer(cluster, preferred);
-            callers.awaitAnswers(25);
-            assertThat(cluster.leaderOf(group)).isEqualTo(leader);
-            callers.assertWaitedAtMost(WAIT_MAX);
-
-            machines.values().forEach(machine -> machine.disk(Disk.HEALTHY));
-            await().atMost(PATIENCE).until(() -> leadAllGroups(cluster, List.of(preferred)));
         }
     }
 

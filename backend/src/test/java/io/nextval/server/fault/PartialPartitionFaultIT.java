@@ -36,12 +36,28 @@ class PartialPartitionFaultIT {
 
     @Test
     void aStatementAboutSeveralGroupsCompletesAcrossABridge() throws SQLException {
-        dropAcross(true);
-    }
+        try (Testbed bed = new Testbed(clusters, 3, Equipment.NONE)) {
+            bed.start();
+            TestCluster cluster = bed.cluster();
+            List<String> names = IntStream.range(0, 12).mapToObj(i -> "s" + i).toList();
+            for (String name : names) {
+                Sql.execute(cluster.url(), "CREATE SEQUENCE " + name);
+            }
+            assertThat(names.stream().map(cluster::groupOf)).contains(1, 2, 3);
+            cluster.awaitLeadersWhereTheyBelong();
+            NodeProcess catalog = cluster.leaderOf(0);
+            NodeProcess leader = cluster.leaderOf(1);
 
-    @Test
-    void itAlsoCompletesWhenNoNodeCanConnectToALeader() throws SQLException {
-        dropAcross(false);
+            block(bed.network().link(catalog, leader), bed.network().link(leader, catalog));
+            Sql.execute(cluster.url() + PATIENCE, "DROP SEQUENCE " + String.join(", ", names));
+
+            for (String name : names) {
+                assertThat(
+                                Sql.failure(cluster.url(), "SELECT nextval('" + name + "')")
+                                        .getSQLState())
+                        .isEqualTo("42P01");
+            }
+        }
     }
 
     /** Such a leader never hears of its successor, so Ratis reports each transfer as failed. */
@@ -124,36 +140,6 @@ class PartialPartitionFaultIT {
         for (Link link : links) {
             link.requests().block();
             link.replies().block();
-        }
-    }
-
-    private void dropAcross(boolean bridge) throws SQLException {
-        try (Testbed bed = new Testbed(clusters, 3, Equipment.NONE)) {
-            bed.start();
-            TestCluster cluster = bed.cluster();
-            List<String> names = IntStream.range(0, 12).mapToObj(i -> "s" + i).toList();
-            for (String name : names) {
-                Sql.execute(cluster.url(), "CREATE SEQUENCE " + name);
-            }
-            assertThat(names.stream().map(cluster::groupOf)).contains(1, 2, 3);
-            cluster.awaitLeadersWhereTheyBelong();
-            NodeProcess catalog = cluster.leaderOf(0);
-            NodeProcess leader = cluster.leaderOf(1);
-            NodeProcess third = cluster.leaderOf(2);
-            Link other =
-                    bridge
-                            ? bed.network().link(leader, catalog)
-                            : bed.network().link(third, leader);
-
-            block(bed.network().link(catalog, leader), other);
-            Sql.execute(cluster.url() + PATIENCE, "DROP SEQUENCE " + String.join(", ", names));
-
-            for (String name : names) {
-                assertThat(
-                                Sql.failure(cluster.url(), "SELECT nextval('" + name + "')")
-                                        .getSQLState())
-                        .isEqualTo("42P01");
-            }
         }
     }
 }

@@ -108,21 +108,6 @@ class RegroupingFaultIT {
                 .containsExactlyInAnyOrderElementsOf(SEQUENCES);
     }
 
-    /** With four nodes, each group has a learner, so some voters are demoted. */
-    @Test
-    void aNodeThatBecomesALearnerInOneGroupKeepsLeadingTheOthers() {
-        TestCluster cluster = clusters.start(3, "-Dnextval.raft.regroupSeconds=3");
-        cluster.awaitLeadersWhereTheyBelong();
-
-        join(cluster, "n4");
-
-        Spread.awaitEach(cluster, spread -> assertThat(spread.isEvenOver(4)).isTrue());
-        assertThat(cluster.nodes().stream().flatMap(node -> node.log().lines()))
-                .anyMatch(line -> line.contains("this node is now a learner"))
-                .filteredOn(line -> line.contains("cannot reach the leader of every group"))
-                .isEmpty();
-    }
-
     private void join(TestCluster cluster, String... ids) {
         List<NodeProcess> nodes =
                 Stream.of(ids)

@@ -1,6 +1,5 @@
 package io.nextval.server.consensus.raft;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,7 +40,7 @@ class LeaderLinkIT {
     @TempDir Path directory;
 
     @Test
-    void dropsQueuedCommandsThatNobodyWaitsFor() throws Exception {
+    void dropsQueuedCommandsThatWereCancelled() throws Exception {
         try (PeerPort port = PeerPort.bind(HostPort.parse("127.0.0.1:0"));
                 RaftNode node = start("n2", port)) {
             GroupReplica replica = node.replicas().get(0);

@@ -22,8 +22,9 @@ import java.util.TreeMap;
  * down; another peer must report that it reaches that one.
  *
  * <p><b>Hold-off.</b> Without its groups a node may look healthy again, and would get them back. So
- * a fault as a leader starts a hold-off, in which the node takes a group only if that is urgent.
- * The hold-off doubles with each relapse, so an intermittent fault soon moves nothing.
+ * a slow disk or a partial partition as a leader starts a hold-off, in which the node takes a group
+ * only if that is urgent. The hold-off doubles with each relapse, so an intermittent fault soon
+ * moves nothing.
  */
 public final class HealthTracker {
     private static final int HOLD_OFF_DOUBLINGS = 4;
@@ -177,7 +178,8 @@ public final class HealthTracker {
         boolean staysSlow = slow.confirmed(isSlow, nowNanos);
         boolean staysPartial = partial.confirmed(isPartial, nowNanos);
         Connectivity confirmed = connectivity(staysPartial, cutOff.confirmed(isCutOff, nowNanos));
-        boolean recovering = holdOff(staysSlow || staysPartial, leads, nowNanos);
+        boolean recovering =
+                holdOff((staysSlow && !seen.diskOverdue()) || staysPartial, leads, nowNanos);
         own =
                 new Heartbeat(
                         own.version(),

@@ -5,9 +5,11 @@ import static io.nextval.server.cluster.simulation.VirtualTime.SECONDS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.planner.Action;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetReplicasCommand;
 
 import org.junit.jupiter.api.BeforeEach;
@@ -111,17 +113,23 @@ final class ScenarioTest {
     }
 
     @RepeatedTest(SEEDS)
-    void disksThatAreAllSlowMoveNothing() {
-        SimulatedCluster cluster = cluster("aaa", 3);
+    void disksThatAreAllSlowMoveNothingEvenForTheLeaderZone() {
+        SimulatedCluster cluster = cluster("abc", 3);
         int before = cluster.transfers;
         cluster.nodes.forEach(node -> slowDisk(cluster, node.id, true));
 
+        cluster.run(3);
+        cluster.clients.alterCluster(ticket -> new SetLeaderZoneCommand(ticket, "c"));
         cluster.run(60);
 
         assertThat(cluster.transfers).isEqualTo(before);
         assertThat(obstacles(cluster, Action.Kind.LEADERSHIP))
                 .isNotEmpty()
                 .allMatch(text -> text.endsWith("has a slow disk"));
+
+        cluster.heal();
+        cluster.converge(30);
+        assertThat(cluster.leaders()).containsOnly("n3");
     }
 
     /** The same node leads both groups. */
@@ -297,5 +305,59 @@ final class ScenarioTest {
 
         assertThat(cluster.transfers).isGreaterThan(before);
         assertThat(cluster.leaders()).doesNotContain("n2", "");
+    }
+
+    @RepeatedTest(SEEDS)
+    void aTransactionCompletesWhenNoNodeCanConnectToALeader() {
+        SimulatedCluster cluster = cluster("aaa", 3);
+        List.of("n1", "n3")
+                .forEach(id -> cluster.setCut(cluster.node(id), cluster.node("n2"), true));
+        cluster.disturb("no node can connect to n2");
+        cluster.clients.startTask(false);
+        cluster.run(1);
+        assertThat(cluster.catalog().currentTask()).isNotNull();
+
+        assertThat(cluster.runUntil(() -> cluster.catalog().currentTask() == null, 10)).isTrue();
+    }
+
+    /** With four nodes, each group has a learner, so some voters are demoted. */
+    @RepeatedTest(SEEDS)
+    void aNodeThatBecomesALearnerInOneGroupDoesNotPassForPartitioned() {
+        SimulatedCluster cluster = cluster("aaa", 4);
+        cluster.join("a", ClusterVersion.CURRENT);
+
+        for (int tick = 0; tick < 80; tick++) {
+            cluster.time.run(Timing.TICK);
+            assertThat(cluster.actions())
+                    .noneMatch(action -> action.reason().contains("cannot reach"));
+            assertThat(cluster.nodes).noneMatch(node -> node.controller().heartbeat().recovering());
+        }
+
+        cluster.converge(0);
+        assertThat(cluster.groups).anyMatch(group -> group.peers.learners().contains("n1"));
+    }
+
+    @RepeatedTest(SEEDS)
+    void fourNodesSurviveTwoDeathsInARowAndReturnToTheirLayout() {
+        SimulatedCluster cluster = cluster("aaaa", 1);
+        SimulatedGroup group = cluster.groups.get(1);
+        cluster.node("n2").kill();
+        cluster.disturb("n2 is killed");
+        cluster.run(15);
+        assertThat(group.peers.voters()).containsExactly("n1", "n3", "n4");
+
+        cluster.node("n3").kill();
+        cluster.disturb("n3 is killed");
+        cluster.run(15);
+        assertThat(cluster.leaders()).doesNotContain("");
+
+        // It is on probation, but needed at once.
+        cluster.node("n2").start();
+        cluster.disturb("n2 starts");
+        cluster.run(4);
+        assertThat(group.peers.voters()).containsExactly("n1", "n2", "n4");
+
+        cluster.heal();
+        cluster.converge(30);
     }
 }

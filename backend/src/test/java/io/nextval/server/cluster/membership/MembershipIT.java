@@ -30,7 +30,7 @@ import java.util.List;
 /** Nodes come to a cluster and go, and the numbers go on. */
 @Timeout(240)
 @Tag("thorough")
-class MembershipControllerIT {
+class MembershipIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int ORDERS = 1;
 
