@@ -36,7 +36,7 @@ public final class InProcessCluster implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Map<String, HostPort> peers;
-    private final Map<String, String> zones;
+
     private final List<NodeGroups> nodes = new ArrayList<>();
     private final List<ClusterView> views = new ArrayList<>();
     private final Map<Integer, Long> registrations = new HashMap<>();
@@ -48,13 +48,9 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Starts them where the test says. */
     InProcessCluster(Path directory, Map<String, HostPort> peers) {
-        this(directory, peers, Map.of());
-    }
 
-    /** The same with the zones of some nodes, by node id. */
-    InProcessCluster(Path directory, Map<String, HostPort> peers, Map<String, String> zones) {
         this.peers = peers;
-        this.zones = zones;
+
         List<CompletableFuture<ClusterView>> joining = new ArrayList<>();
         for (String id : peers.keySet()) {
             NodeGroups groups = open(id, directory.resolve(id));
@@ -86,7 +82,7 @@ public final class InProcessCluster implements AutoCloseable {
     private NodeGroups open(String id, Path data) {
         HostPort raft = Objects.requireNonNull(peers.get(id), id);
         NodeConfig config = new NodeConfig(id, data, ANY, null, raft, ANY, peers);
-        return new NodeGroups(config.inZone(zones.getOrDefault(id, "")), failure -> {});
+        return new NodeGroups(config, failure -> {});
     }
 
     /** Starts a stopped node again, with this data directory. */

@@ -130,7 +130,8 @@ class TwoPhaseCommitCoordinatorIT {
                     new TaskInfo(1, new Task.MoveSlots(0, 0, 1, 2), 0, List.of(), false, false);
             Finding orphaned = Finding.refusal("the catalog lost its leader during the move");
             DecideTaskCommand abort = new DecideTaskCommand(move.id(), List.of(orphaned));
-            TransferCoordinator coordinator = new TransferCoordinator(replicas);
+            TransferCoordinator coordinator =
+                    new TransferCoordinator(replicas, cluster.leader(CATALOG).coordinator());
 
             coordinator.observe(move);
 

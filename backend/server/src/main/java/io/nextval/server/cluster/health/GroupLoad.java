@@ -1,6 +1,5 @@
 package io.nextval.server.cluster.health;
 
-
 /**
  * Measures the commands per second of one group. Every node applies every group's log, so all nodes
  * measure about the same. Not thread-safe.
