@@ -146,7 +146,7 @@ class UpgradeFaultIT {
                                         .anyMatch(
                                                 message ->
                                                         message.contains(
-                                                                "until all nodes have confirmed")));
+                                                                "support it: node n3 runs release")));
     }
 
     /** Each node has loaded the state of the older version at another entry. */
