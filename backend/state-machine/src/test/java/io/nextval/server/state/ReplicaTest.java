@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-@Tag("thorough")
 /** Replicas of one history have equal answers and snapshots, and keep the guarantees to clients. */
+@Tag("thorough")
 class ReplicaTest {
     private static long retries;
     private static long grants;

@@ -23,6 +23,12 @@ import java.util.function.Supplier;
  * <p>A later version may append fields, which earlier versions ignore.
  */
 public final class HeartbeatCodec {
+    private static final List<Heartbeat.Connectivity> LEVELS =
+            List.of(
+                    Heartbeat.Connectivity.FULL,
+                    Heartbeat.Connectivity.PARTIAL,
+                    Heartbeat.Connectivity.CUT_OFF);
+
     private HeartbeatCodec() {}
 
     public static String encode(Heartbeat heartbeat) {
@@ -30,7 +36,7 @@ public final class HeartbeatCodec {
         out.writeUnsigned(heartbeat.version());
         out.writeUnsigned(heartbeat.heapBytes());
         out.writeBoolean(heartbeat.stopping());
-        out.writeByte(heartbeat.connectivity().ordinal());
+        out.writeByte(LEVELS.indexOf(heartbeat.connectivity()));
         out.writeBoolean(heartbeat.slowDisk());
         out.writeBoolean(heartbeat.warm());
         out.writeBoolean(heartbeat.recovering());
@@ -53,12 +59,12 @@ public final class HeartbeatCodec {
                 new ByteReader(
                         ByteBuffer.wrap(Base64.getDecoder().decode(text)),
                         IllegalArgumentException::new);
-        Heartbeat.Connectivity[] levels = Heartbeat.Connectivity.values();
+
         return new Heartbeat(
                 (int) in.readUpTo(Integer.MAX_VALUE, "version"),
                 in.readUpTo(Long.MAX_VALUE, "heap"),
                 in.readBoolean("stopping"),
-                levels[in.readByteUpTo(levels.length - 1, "connectivity")],
+                LEVELS.get(in.readByteUpTo(LEVELS.size() - 1, "connectivity")),
                 in.readBoolean("slow disk"),
                 in.readBoolean("warm"),
                 in.readBoolean("recovering"),

@@ -69,7 +69,7 @@ final class SimulatedNode {
     private final SimulatedCluster cluster;
     private final List<SimulatedReplica> replicas = new ArrayList<>();
     private final Set<String> firstPeers = new HashSet<>();
-    private @Nullable Process process;
+    private @Nullable ServerProcess process;
 
     SimulatedNode(SimulatedCluster cluster, String zone, int version, boolean joins) {
         this.cluster = cluster;
@@ -112,7 +112,7 @@ final class SimulatedNode {
 
     void start() {
         replicas.forEach(SimulatedReplica::restarted);
-        process = new Process();
+        process = new ServerProcess();
     }
 
     void kill() {
@@ -125,7 +125,7 @@ final class SimulatedNode {
 
     /** Stops as on SIGTERM, and then runs the task. */
     void shutDown(Runnable then) {
-        Process stopping = process;
+        ServerProcess stopping = process;
         if (stopping != null) {
             stopping.after(0, stopping.controller::stop);
             stopping.after(MILLIS, () -> stopping.exitWhenIdle(then));
@@ -161,7 +161,7 @@ final class SimulatedNode {
         return LegacyStatus.heartbeat(answer, HEAP_BYTES, all, replicas.size());
     }
 
-    private final class Process implements LocalGroups, Loop, Waiter {
+    private final class ServerProcess implements LocalGroups, Loop, Waiter {
         private final long startNanos = cluster.time.nanos();
         private final Controller controller =
                 new Controller(

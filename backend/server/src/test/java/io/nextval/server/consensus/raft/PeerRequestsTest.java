@@ -2,6 +2,8 @@ package io.nextval.server.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.server.command.AdmitNodeCommand;
 import io.nextval.server.command.Batch;
 import io.nextval.server.command.Command;
@@ -75,8 +77,7 @@ class PeerRequestsTest {
         for (String kind :
                 "databases members keys creations replicas budgets stamps".split(" ", -1)) {
             Message answer = PeerRequests.answer(Message.valueOf("reads " + kind + "?"));
-            assertThat(answer).as(kind).isNotNull();
-            assertThat(answer.getContent().toStringUtf8()).isEqualTo("yes");
+            assertThat(requireNonNull(answer, kind).getContent().toStringUtf8()).isEqualTo("yes");
         }
         assertThat(PeerRequests.answer(PeerRequests.whoIs("n3"))).isNull();
     }

@@ -66,8 +66,14 @@ class NodeStatusCodecTest {
     void skipsWhatLaterVersionsAdd() throws IOException {
         NodeStatus read =
                 NodeStatusCodec.parse(
-                        "weather fine\nfinding new_kind 1 text\nversion 9.0 beta\ngroup 1 n1 2 3.5 more\nsecond 5 51000:2\n"
-                                + "action 1 n1 k a b  more\n");
+                        """
+                        weather fine
+                        finding new_kind 1 text
+                        version 9.0 beta
+                        group 1 n1 2 3.5 more
+                        second 5 51000:2
+                        action 1 n1 k a b  more
+                        """);
 
         assertThat(read.version()).isEqualTo("9.0");
         assertThat(read.findings()).isEmpty();
