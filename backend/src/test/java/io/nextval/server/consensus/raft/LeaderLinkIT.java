@@ -12,7 +12,6 @@ import io.nextval.server.state.Answer;
 import io.nextval.timeouts.Timeouts;
 
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +31,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 @Tag("thorough")
 class LeaderLinkIT {
     private static final int ABANDONED = 40;
-    private static final RaftPeerId SELF = RaftPeerId.valueOf("n1");
 
     private final UUID clusterId = UUID.randomUUID();
     private final List<StartupException> fatal = new CopyOnWriteArrayList<>();
