@@ -129,7 +129,7 @@
     <mssql.version>13.6.2.jre11</mssql.version>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <test.argLine>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.extensions}</test.argLine>
-    <!-- Registers ScaledTimeouts, which applies NEXTVAL_TEST_TIMEOUT_FACTOR. -->
+    <!-- Registers ScaledTimeouts, which applies TEST_TIMEOUT_FACTOR. -->
     <test.extensions>-Djunit.jupiter.extensions.autodetection.enabled=true -Djunit.jupiter.extensions.autodetection.include=io.nextval.*</test.extensions>
     <!-- Tests are short programs: compiling them well costs more than it saves. So is Maven itself
          (.mvn/jvm.config), which builds three modules at a time (.mvn/maven.config). -->

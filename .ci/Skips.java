@@ -24,7 +24,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
  * </pre>
  *
  * Exits with 1 if a skip is not on the list, or if a report has a failed test. For the summary of
- * .ci/run, it appends the lines "ran COUNT" and "failed TEST" to the file NEXTVAL_CI_RESULTS.
+ * .ci/run, it appends the lines "ran COUNT" and "failed TEST" to the file CI_RESULTS.
  */
 final class Skips {
     private record Skip(String name, String reason) {}
@@ -66,7 +66,7 @@ final class Skips {
     }
 
     private static void writeResults() throws IOException {
-        String file = System.getenv("NEXTVAL_CI_RESULTS");
+        String file = System.getenv("CI_RESULTS");
         if (file != null) {
             List<String> lines = new ArrayList<>(List.of("ran " + ran));
             FAILED.forEach(test -> lines.add("failed " + test));

@@ -15,10 +15,10 @@ import java.time.Duration;
  * waits call {@link #scaled} or {@link #seconds}.
  */
 public final class Timeouts {
-    private static final String VARIABLE = "NEXTVAL_TEST_TIMEOUT_FACTOR";
+    private static final String VARIABLE = "TEST_TIMEOUT_FACTOR";
     private static final int FACTOR_DEFAULT = 2;
 
-    /** From the environment variable {@code NEXTVAL_TEST_TIMEOUT_FACTOR}. */
+    /** From the environment variable {@code TEST_TIMEOUT_FACTOR}. */
     public static final int FACTOR = parse(System.getenv(VARIABLE));
 
     private Timeouts() {}

@@ -150,7 +150,7 @@ class CiSkipsTest {
                 new ProcessBuilder(Stream.concat(program, Stream.of(arguments)).toList())
                         .redirectErrorStream(true);
         builder.environment().remove("NEXTVAL_ALLOWED_SKIPS");
-        builder.environment().put("NEXTVAL_CI_RESULTS", project.resolve("results").toString());
+        builder.environment().put("CI_RESULTS", project.resolve("results").toString());
         builder.environment().put("SAMPLES", SAMPLES.toString());
         builder.environment()
                 .put(

@@ -91,7 +91,10 @@ class FailoverFaultIT {
                 .until(
                         () ->
                                 leader.errors()
-                                        .contains("closing the connection to " + follower.id()));
+                                        .contains(
+                                                "closing the connection to "
+                                                        + follower.id()
+                                                        + ": no answer within"));
         assertThat(Sql.next(cluster.url(List.of(leader)), "orders")).isEqualTo(1);
         String before = leader.errors();
         follower.resume();
