@@ -137,7 +137,6 @@ public final class HeartbeatExchange {
                                             LegacyStatus.heartbeat(
                                                     answer,
                                                     bytes.isEmpty() ? 0 : Long.parseLong(bytes),
-                                                    health.nodes().keySet(),
                                                     health.groups().size()));
                         });
     }

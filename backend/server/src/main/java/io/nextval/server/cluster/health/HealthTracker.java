@@ -1,11 +1,14 @@
 package io.nextval.server.cluster.health;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.server.cluster.health.Heartbeat.Connectivity;
 import io.nextval.server.cluster.health.NodeHealth.Contact;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.state.GroupState;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -155,7 +158,7 @@ public final class HealthTracker {
                 (id, peer) -> {
                     if (peer.responsive()) {
                         reaches.add(id);
-                        if (isMajority(peer.heartbeat().reaches().size() + 1, peers.size() + 1)) {
+                        if (peer.heartbeat().reachesMajority()) {
                             serving.add(id);
                         }
                     }
@@ -169,9 +172,15 @@ public final class HealthTracker {
                 ready.add(group.number());
             }
         }
+        Set<String> silent = new HashSet<>(peers.keySet());
+        silent.removeIf(
+                id ->
+                        reaches.contains(id)
+                                || requireNonNull(peers.get(id)).contact() == Contact.AWAITED);
+        boolean majority = isMajority(reaches.size() + 1, peers.size() + 1);
         String catalogLeader = groups.get(GroupState.CATALOG_GROUP).leader();
         boolean isSlow = seen.slowDisk() || seen.diskOverdue();
-        boolean isPartial = lacksConnection(peers, reaches, serving);
+        boolean isPartial = lacksConnection(peers, silent);
         boolean isCutOff =
                 isPartial && !catalogLeader.equals(self) && !reaches.contains(catalogLeader);
 
@@ -190,8 +199,9 @@ public final class HealthTracker {
                         seen.warm(),
                         recovering,
                         ready,
-                        reaches,
-                        serving);
+                        majority,
+                        serving,
+                        silent);
         return new Heartbeat(
                 own.version(),
                 own.heapBytes(),
@@ -201,8 +211,9 @@ public final class HealthTracker {
                 seen.warm(),
                 recovering,
                 ready,
-                reaches,
-                serving);
+                majority,
+                serving,
+                silent);
     }
 
     private static Connectivity connectivity(boolean isPartial, boolean isCutOff) {
@@ -211,19 +222,13 @@ public final class HealthTracker {
                 : isPartial ? Connectivity.PARTIAL : Connectivity.FULL;
     }
 
-    private boolean lacksConnection(
-            Map<String, NodeHealth> peers, Set<String> reaches, Set<String> serving) {
-        for (Map.Entry<String, NodeHealth> peer : peers.entrySet()) {
-            Heartbeat reported = peer.getValue().heartbeat();
-            if (serving.contains(peer.getKey()) && !reported.reaches().contains(self)) {
+    private boolean lacksConnection(Map<String, NodeHealth> peers, Set<String> silent) {
+        for (NodeHealth peer : peers.values()) {
+            Heartbeat reported = peer.heartbeat();
+            boolean missesThisNode = reported.reachesMajority() && reported.silent().contains(self);
+            if (peer.responsive()
+                    && (missesThisNode || !Collections.disjoint(reported.serving(), silent))) {
                 return true;
-            }
-            for (String other : reported.serving()) {
-                if (peer.getValue().responsive()
-                        && peers.containsKey(other)
-                        && !reaches.contains(other)) {
-                    return true;
-                }
             }
         }
         return false;

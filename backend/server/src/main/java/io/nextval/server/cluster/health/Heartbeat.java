@@ -15,8 +15,10 @@ import java.util.Set;
  * @param warm whether it has finished its warm-up; before that, clients would wait for its compiler
  * @param recovering whether it had a fault as a leader, and is in the hold-off after that
  * @param ready the groups in which it could commit: it has applied the log, and reaches a quorum
- * @param reaches the ids of the nodes that answer it
- * @param serving those of them that reach a majority of the nodes themselves
+ * @param reachesMajority whether a majority of the nodes answers it, so that it can serve clients
+ * @param serving the ids of the nodes that answer it, and reach a majority themselves
+ * @param silent the ids of the nodes that it asks in vain. A node of whose join it has not learned
+ *     yet is in neither set
  */
 public record Heartbeat(
         int version,
@@ -27,8 +29,9 @@ public record Heartbeat(
         boolean warm,
         boolean recovering,
         Set<Integer> ready,
-        Set<String> reaches,
-        Set<String> serving) {
+        boolean reachesMajority,
+        Set<String> serving,
+        Set<String> silent) {
     /** Stands for the heartbeat of a node that has never answered. */
     public static final Heartbeat NONE = starting(ClusterVersion.UNKNOWN, 0);
 
@@ -54,6 +57,7 @@ public record Heartbeat(
                 false,
                 false,
                 Set.of(),
+                false,
                 Set.of(),
                 Set.of());
     }

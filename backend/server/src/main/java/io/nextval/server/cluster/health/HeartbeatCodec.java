@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * <pre>
  * heartbeat := version | heap bytes | stopping | connectivity u8 | slow disk | warm | recovering
- *            | n, ready group… | n, reached node… | n, serving node…
+ *            | n, ready group… | reaches a majority | n, serving node… | n, silent node…
  * </pre>
  *
  * <p>A later version may append fields, which earlier versions ignore.
@@ -42,7 +42,8 @@ public final class HeartbeatCodec {
         out.writeBoolean(heartbeat.recovering());
         out.writeUnsigned(heartbeat.ready().size());
         heartbeat.ready().forEach(out::writeUnsigned);
-        for (Set<String> nodes : List.of(heartbeat.reaches(), heartbeat.serving())) {
+        out.writeBoolean(heartbeat.reachesMajority());
+        for (Set<String> nodes : List.of(heartbeat.serving(), heartbeat.silent())) {
             out.writeUnsigned(nodes.size());
             nodes.forEach(out::writeText);
         }
@@ -69,6 +70,7 @@ public final class HeartbeatCodec {
                 in.readBoolean("warm"),
                 in.readBoolean("recovering"),
                 set(in, () -> (int) in.readUpTo(Slots.COUNT, "group")),
+                in.readBoolean("majority"),
                 set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
                 set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")));
     }

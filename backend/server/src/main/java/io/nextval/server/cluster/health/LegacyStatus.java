@@ -50,11 +50,9 @@ public final class LegacyStatus {
      * The heartbeat of an older node. It does not say whom it reaches, so it counts as reaching
      * all.
      *
-     * @param nodes the ids of all nodes
      * @param groups how many groups there are; a node of the first release is ready for all
      */
-    public static Heartbeat heartbeat(
-            String answer, long heapBytes, Set<String> nodes, int groups) {
+    public static Heartbeat heartbeat(String answer, long heapBytes, int groups) {
         List<String> words = List.of(answer.split(" ", -1));
         return new Heartbeat(
                 version(answer),
@@ -72,7 +70,8 @@ public final class LegacyStatus {
                                         answer.isEmpty() || words.contains(Integer.toString(group)))
                         .boxed()
                         .collect(Collectors.toSet()),
-                nodes,
+                true,
+                Set.of(),
                 Set.of());
     }
 }

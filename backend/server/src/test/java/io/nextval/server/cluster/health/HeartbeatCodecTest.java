@@ -26,9 +26,12 @@ final class HeartbeatCodecTest {
                     true,
                     false,
                     Set.of(2),
+                    true,
                     Set.of("n2"),
                     Set.of());
-    private static final byte[] BYTES = {4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 2, 'n', '2', 0};
+    private static final byte[] BYTES = {
+        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0
+    };
 
     private static String text(byte[] bytes) {
         return Base64.getEncoder().encodeToString(bytes);
@@ -74,9 +77,8 @@ final class HeartbeatCodecTest {
                                         LegacyStatus.answer(SAMPLE))
                                 .map(LegacyStatus::version))
                 .containsExactly(1, 2, 2, 3, 3, 4);
-        assertThat(LegacyStatus.heartbeat("", 0, Set.of(), 2).ready()).containsOnly(0, 1);
-        assertThat(LegacyStatus.heartbeat("groups 1 connected", 0, Set.of(), 2).ready())
-                .containsOnly(1);
+        assertThat(LegacyStatus.heartbeat("", 0, 2).ready()).containsOnly(0, 1);
+        assertThat(LegacyStatus.heartbeat("groups 1 connected", 0, 2).ready()).containsOnly(1);
         assertThat(LegacyStatus.answer(SAMPLE)).startsWith("groups partial slow");
     }
 }

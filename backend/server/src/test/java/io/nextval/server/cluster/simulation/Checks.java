@@ -1,5 +1,6 @@
 package io.nextval.server.cluster.simulation;
 
+import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;
@@ -166,6 +167,8 @@ final class Checks {
                 && wantedGroups != members.size()
                 && isUpgraded()) {
             return "the groups do not follow the nodes";
+        } else if (cluster.time.nanos() - cluster.movedNanos <= Timing.STEP_MAX) {
+            return "a node may not have planned since the last change";
         } else if (!cluster.actions().stream()
                 .allMatch(
                         action ->

@@ -134,6 +134,9 @@ final class SimulatedGroup {
         term++;
         deadlineNanos = cluster.time.nanos();
         cluster.note("group " + number + " is led by " + node.id);
+        if (!latestPeers().voters().contains(node.peer) || !hasQuorum(node, latestPeers())) {
+            pending.clear(); // With that configuration in its log, it would not have won.
+        }
         while (!pending.isEmpty()) {
             append(pending.remove());
         }

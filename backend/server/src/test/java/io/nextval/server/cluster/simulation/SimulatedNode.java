@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * A node: its disk, its faults, and a process with the real {@link Controller} and {@link
@@ -156,9 +155,8 @@ final class SimulatedNode {
                 version == ClusterVersion.FIRST
                         ? ""
                         : LegacyStatus.answer(own).replaceAll(unknownWords, "");
-        Set<String> all =
-                cluster.members().stream().map(node -> node.id).collect(Collectors.toSet());
-        return LegacyStatus.heartbeat(answer, HEAP_BYTES, all, replicas.size());
+
+        return LegacyStatus.heartbeat(answer, HEAP_BYTES, replicas.size());
     }
 
     private final class ServerProcess implements LocalGroups, Loop, Waiter {
