@@ -226,7 +226,7 @@
           <execution>
             <id>integration-tests</id>
             <configuration>
-              <groups>(${tests.run}) &amp; !waits &amp; !alone</groups>
+              <groups>(${tests.run}) &amp; !waits &amp; !bounded</groups>
             </configuration>
           </execution>
           <execution>
@@ -243,16 +243,16 @@
             </configuration>
           </execution>
           <execution>
-            <!-- @Alone: they need both cores. -->
-            <id>lone-integration-tests</id>
+            <!-- @Bounded: they need idle processor time. -->
+            <id>bounded-integration-tests</id>
             <goals>
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
             <configuration>
-              <groups>(${tests.run}) &amp; alone</groups>
-              <forkCount>1</forkCount>
-              <summaryFile>${project.build.directory}/failsafe-reports/lone-summary.xml</summaryFile>
+              <groups>(${tests.run}) &amp; bounded</groups>
+              <forkCount>2</forkCount>
+              <summaryFile>${project.build.directory}/failsafe-reports/bounded-summary.xml</summaryFile>
             </configuration>
           </execution>
         </executions>

@@ -2,6 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeAddress;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 @Timeout(240)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
-final class NameServerFaultIT {
+final @Bounded class NameServerFaultIT {
     private static final String HOST = "db3.test";
 
     /** What a JVM keeps an address for if it is told nothing else, less the time of a start. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -46,6 +47,18 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
                 OPEN.put(key, shared);
             }
             return shared.use();
+        }
+    }
+
+    /** For tests: stops the memory nodes without users, which forgets their numbers. */
+    static void stopUnused() {
+        synchronized (OPEN) {
+            for (SharedNode shared : List.copyOf(OPEN.values())) {
+                if (shared.users == 0) {
+                    shared.node.close();
+                    OPEN.values().remove(shared);
+                }
+            }
         }
     }
 

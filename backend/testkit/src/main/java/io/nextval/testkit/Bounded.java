@@ -8,10 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A test with a time bound of a second or two, which it would miss whenever another test starts a
- * cluster. The module {@code backend} runs these integration tests one class at a time.
+ * A test with a time bound of a few seconds, which it would miss on a saturated machine. The module
+ * {@code backend} runs these integration tests two classes at a time, and the others three.
  */
-@Tag("alone")
+@Tag("bounded")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Alone {}
+public @interface Bounded {}
