@@ -141,7 +141,7 @@
     <!-- JUnit's expression for the tags of the tests that run: the quick check. -->
     <tests.run>!thorough</tests.run>
     <driver-tests.run>${tests.run}</driver-tests.run>
-    <!-- How many classes of the module backend run at a time. A cluster needs about 0.6 cores. -->
+    <!-- How many classes of the module backend run at a time. A cluster needs about one core. -->
     <integration-test.forks>2</integration-test.forks>
     <!-- build: the newest that run on JDK 17 -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -854,7 +854,6 @@
       <id>thorough</id>
       <properties>
         <tests.run>thorough</tests.run>
-        <integration-test.forks>3</integration-test.forks>
         <!-- Users choose the driver's Java, so all its tests run here too: CI uses the newest. -->
         <driver-tests.run>any() | none()</driver-tests.run>
         <!-- PackagedJarIT reads the driver's Javadoc. -->

@@ -226,7 +226,7 @@
           <execution>
             <id>integration-tests</id>
             <configuration>
-              <groups>(${tests.run}) &amp; !waits &amp; !bounded</groups>
+              <groups>(${tests.run}) &amp; !waits</groups>
             </configuration>
           </execution>
           <execution>
@@ -240,19 +240,6 @@
               <groups>(${tests.run}) &amp; waits</groups>
               <forkCount>4</forkCount>
               <summaryFile>${project.build.directory}/failsafe-reports/waiting-summary.xml</summaryFile>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- @Bounded: they need idle processor time. -->
-            <id>bounded-integration-tests</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <groups>(${tests.run}) &amp; bounded</groups>
-              <forkCount>2</forkCount>
-              <summaryFile>${project.build.directory}/failsafe-reports/bounded-summary.xml</summaryFile>
             </configuration>
           </execution>
         </executions>

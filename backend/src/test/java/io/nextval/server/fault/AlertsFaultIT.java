@@ -11,7 +11,6 @@ import io.nextval.authority.TestAuthority.Issued;
 import io.nextval.server.cli.backup.StoppedRelease;
 import io.nextval.server.fixtures.Prometheus;
 import io.nextval.server.fixtures.Prometheus.Alert;
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.NodeAddress;
@@ -49,7 +48,6 @@ import java.util.stream.Collectors;
  */
 @Timeout(600)
 @Tag("thorough")
-@Bounded
 class AlertsFaultIT {
     private static final Path RULES =
             Path.of(System.getProperty("basedir", "."))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FaultyMachine;
@@ -44,7 +43,6 @@ import java.util.stream.Stream;
 /** Disks that hang, are slow, fail or fill up under running nodes. */
 @Timeout(240)
 @Tag("thorough")
-@Bounded
 class DiskFaultIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

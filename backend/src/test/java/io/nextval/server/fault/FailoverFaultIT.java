@@ -3,7 +3,6 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -26,7 +25,6 @@ import java.util.List;
 /** When the lead passes to another node, and when it must not. */
 @Timeout(180)
 @Tag("thorough")
-@Bounded
 class FailoverFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

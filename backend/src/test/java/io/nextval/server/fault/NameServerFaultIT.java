@@ -2,7 +2,6 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NodeAddress;

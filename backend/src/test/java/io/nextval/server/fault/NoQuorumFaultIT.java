@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NextvalScript;
@@ -31,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 /** Two of three nodes are dead: a clear error in time, and everything again when one is back. */
 @Timeout(300)
 @Tag("thorough")
-@Bounded
 class NoQuorumFaultIT {
     private static final Duration RETRY = Duration.ofSeconds(4);
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.soak.testbed.Equipment;
 import io.nextval.server.soak.testbed.Testbed;
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.FaultyMachine;
 import io.nextval.testkit.Link;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 /** Every group keeps its quorum, but some nodes cannot reach each other. */
 @Timeout(240)
 @Tag("thorough")
-@Bounded
 class PartialPartitionFaultIT {
     /** Far less than the partition lasts, which is for ever. */
     private static final String PATIENCE = "?retryTimeout=20000";

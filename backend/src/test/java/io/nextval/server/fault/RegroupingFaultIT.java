@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.state.Slots;
-import io.nextval.testkit.Bounded;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
@@ -48,7 +47,6 @@ import java.util.stream.Stream;
  */
 @Timeout(400)
 @Tag("thorough")
-@Bounded
 class RegroupingFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 60).mapToObj(i -> "s" + i).toList();

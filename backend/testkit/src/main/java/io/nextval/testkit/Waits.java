@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * A test that spends most of its time waiting, for example for a timeout. The module {@code
- * backend} runs these integration tests four classes at a time, and most others three at a time.
+ * backend} runs these integration tests four classes at a time, and the others two at a time.
  */
 @Tag("waits")
 @Target(ElementType.TYPE)
