@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 @Timeout(240)
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "others have no 127.0.0.2")
-final @Bounded class NameServerFaultIT {
+final class NameServerFaultIT {
     private static final String HOST = "db3.test";
 
     /** What a JVM keeps an address for if it is told nothing else, less the time of a start. */
