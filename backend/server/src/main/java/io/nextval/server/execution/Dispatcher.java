@@ -327,7 +327,7 @@ public final class Dispatcher implements RequestHandler, AutoCloseable {
             return;
         }
         // A node that has just been upgraded reports that with its next heartbeat.
-        Background.after(2 * Timing.HEARTBEAT, TimeUnit.NANOSECONDS)
+        Background.after(Timing.HEARTBEAT + 3 * Timing.TICK / 2, TimeUnit.NANOSECONDS)
                 .execute(
                         () ->
                                 answer(

@@ -138,7 +138,7 @@ class ActivityIT {
                                 assertThat(status(node))
                                         .contains("the leader zone is east")
                                         .containsPattern(
-                                                "blocked in .*outside the leader zone\\), because .+"));
+                                                "blocked in .*outside the leader zone\\), but .+"));
     }
 
     private static String status(Node node) {

@@ -231,7 +231,7 @@ final class PageIT {
         awaitText("#nodes tbody tr:nth-child(3)", "✕ no answer");
         awaitText(
                 "#actions",
-                "transfer leadership to n3 (node n3 is the preferred leader), because node n3 does not answer");
+                "transfer leadership to n3 (node n3 is the preferred leader), but node n3 does not answer");
         nodes.node(1).close();
         awaitText("#stale", "Node n1 does not answer; this page keeps trying.");
         awaitText("#stale", "Open on n2");

@@ -201,13 +201,13 @@ public final class StatusText {
         List<String> lines = new ArrayList<>();
         for (PlannerStatus.Summary action : status.planner().summaries()) {
             String line = action.heading() + ": " + action.text();
-            String whole = line + ", because " + action.obstacle();
+            String whole = line + ", but " + action.obstacle();
             if (action.obstacle().isEmpty()) {
                 lines.add(line);
             } else if (Columns.length(whole) <= width) {
                 lines.add(whole);
             } else {
-                lines.addAll(List.of(line + ",", "  because " + action.obstacle()));
+                lines.addAll(List.of(line + ",", "  but " + action.obstacle()));
             }
         }
         return lines;

@@ -170,10 +170,10 @@ class StatusTextTest {
                         "the leader zone is a?b",
                         "groups 4, 5 are spare: they need no slots",
                         "",
-                        "blocked in the catalog and groups 1, 3: transfer (zone ?[2J), because n2 is down",
-                        "blocked in group 2: transfer (zone ?[2J), because n3 is slow",
+                        "blocked in the catalog and groups 1, 3: transfer (zone ?[2J), but n2 is down",
+                        "blocked in group 2: transfer (zone ?[2J), but n3 is slow",
                         "due in the catalog: add group 6 (it is wanted)");
-        assertThat(ScreenText.of(status, "", 70, 50)).contains("  because n2 is down");
+        assertThat(ScreenText.of(status, "", 70, 50)).contains("  but n2 is down");
         assertThat(StatusJson.of(status, Instant.EPOCH))
                 .doesNotContain("\033", "\n")
                 .contains(

@@ -195,6 +195,9 @@ public final class Controller {
     }
 
     private void finished(Action action, String problem, boolean repeated) {
+        if (!problem.isEmpty() && action.step() instanceof Step.Transfer) {
+            LOG.info("group {}: keeping the leadership, because {}", action.group(), problem);
+        }
         history = history.finished(action, problem, now());
         if (!repeated || !problem.isEmpty() || heartbeat.stopping()) {
             tick();

@@ -105,7 +105,7 @@ public final class BootstrapRules {
             return Optional.of(
                     propose(
                             group.number(),
-                            Action.Kind.UPGRADE,
+                            contents.hadSlots() ? Action.Kind.UPGRADE : Action.Kind.BOOTSTRAP,
                             "start to record dropped sequences",
                             "all nodes support it",
                             new RememberDropsCommand()));

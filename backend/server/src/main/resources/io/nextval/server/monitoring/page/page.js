@@ -383,7 +383,7 @@ function showActions() {
   fill($('actions'), cluster.actions, () => make('li'), (li, action) => {
     li.className = action.obstacle ? 'blocked' : '';
     parts(li, {b: capital(action.heading),
-      span: `: ${action.text}${action.obstacle && `, because ${action.obstacle}`}`});
+      span: `: ${action.text}${action.obstacle && `, but ${action.obstacle}`}`});
   });
 }
 
