@@ -1,5 +1,7 @@
 package io.nextval.examples.harness;
 
+import io.nextval.timeouts.Timeouts;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A command of a shell that has ended, and what it wrote. */
 public record Run(int exitCode, String output, String errors) {
-    private static final long LIMIT_SECONDS = 90;
+    private static final long LIMIT_SECONDS = Timeouts.seconds(90);
 
     /** Runs a command in a directory, with the Java that runs this. */
     static Run of(String command, Path folder, Map<String, String> variables)
