@@ -141,9 +141,7 @@ public final class HeartbeatExchange {
                         });
     }
 
-    /** Gives up early enough for the next poll to arrive before the peer counts as silent. */
     private CompletableFuture<String> question(String node, String question) {
-        return others.ask(
-                node, question, TimeUnit.NANOSECONDS.toMillis(Timing.PATIENCE - Timing.HEARTBEAT));
+        return others.ask(node, question, TimeUnit.NANOSECONDS.toMillis(Timing.ANSWER));
     }
 }

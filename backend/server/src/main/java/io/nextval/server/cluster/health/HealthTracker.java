@@ -22,7 +22,9 @@ import java.util.TreeMap;
  *
  * <p><b>Connectivity.</b> A node is partially partitioned if it lacks a connection to or from a
  * node that serves clients. That it cannot reach a peer proves nothing, because the peer may be
- * down; another peer must report that it reaches that one.
+ * down; another peer must report that it reaches that one. On overloaded nodes heartbeats come
+ * late, and transfers would add to the load. So after any late heartbeat, a node waits several
+ * times as long before it concludes that a connection is missing.
  *
  * <p><b>Hold-off.</b> Without its groups a node may look healthy again, and would get them back. So
  * a slow disk or a partial partition as a leader starts a hold-off, in which the node takes a group
@@ -37,10 +39,10 @@ public final class HealthTracker {
         private boolean present;
         private long sinceNanos;
 
-        boolean confirmed(boolean observed, long nowNanos) {
+        boolean confirmed(boolean observed, long patienceNanos, long nowNanos) {
             sinceNanos = observed && present ? sinceNanos : nowNanos;
             present = observed;
-            return observed && nowNanos - sinceNanos >= Timing.PATIENCE;
+            return observed && nowNanos - sinceNanos >= patienceNanos;
         }
     }
 
@@ -64,6 +66,7 @@ public final class HealthTracker {
     private boolean faulty;
     private int relapses;
     private long faultyNanos;
+    private long strainedUntilNanos;
 
     /**
      * @param self this node's id
@@ -77,7 +80,12 @@ public final class HealthTracker {
     }
 
     public void received(String node, Heartbeat heartbeat, long nowNanos) {
-        heard.put(node, new Heard(heartbeat, nowNanos, true));
+        Heard before = heard.put(node, new Heard(heartbeat, nowNanos, true));
+        if (before != null
+                && before.answered()
+                && nowNanos - before.nanos() >= 3 * Timing.HEARTBEAT) {
+            strainedUntilNanos = nowNanos + Timing.STRAIN;
+        }
     }
 
     /** Records that this node is shutting down. */
@@ -173,10 +181,12 @@ public final class HealthTracker {
             }
         }
         Set<String> silent = new HashSet<>(peers.keySet());
+        boolean strained = nowNanos < strainedUntilNanos;
+        long silence = (strained ? 3 : 1) * Timing.PATIENCE;
         silent.removeIf(
                 id ->
                         reaches.contains(id)
-                                || requireNonNull(peers.get(id)).contact() == Contact.AWAITED);
+                                || nowNanos - requireNonNull(heard.get(id)).nanos() < silence);
         boolean majority = isMajority(reaches.size() + 1, peers.size() + 1);
         String catalogLeader = groups.get(GroupState.CATALOG_GROUP).leader();
         boolean isSlow = seen.slowDisk() || seen.diskOverdue();
@@ -184,9 +194,11 @@ public final class HealthTracker {
         boolean isCutOff =
                 isPartial && !catalogLeader.equals(self) && !reaches.contains(catalogLeader);
 
-        boolean staysSlow = slow.confirmed(isSlow, nowNanos);
-        boolean staysPartial = partial.confirmed(isPartial, nowNanos);
-        Connectivity confirmed = connectivity(staysPartial, cutOff.confirmed(isCutOff, nowNanos));
+        boolean staysSlow = slow.confirmed(isSlow, Timing.PATIENCE, nowNanos);
+        long patience = (strained && !faulty ? 2 : 1) * Timing.PATIENCE;
+        boolean staysPartial = partial.confirmed(isPartial, patience, nowNanos);
+        Connectivity confirmed =
+                connectivity(staysPartial, cutOff.confirmed(isCutOff, patience, nowNanos));
         boolean recovering =
                 holdOff((staysSlow && !seen.diskOverdue()) || staysPartial, leads, nowNanos);
         own =

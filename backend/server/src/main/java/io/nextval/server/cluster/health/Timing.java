@@ -20,7 +20,10 @@ public final class Timing {
      */
     public static final long PATIENCE = 2 * SECONDS;
 
-    /** How long a node waits for a group's answer. */
+    /** How long after a late heartbeat a node takes silence for overload, and waits longer. */
+    public static final long STRAIN = 10 * SECONDS;
+
+    /** How long a node waits for the answer of a group or a peer. */
     public static final long ANSWER = 3 * SECONDS;
 
     /** How long a new leader keeps its group, unless a transfer is urgent. */

@@ -360,4 +360,18 @@ final class ScenarioTest {
         cluster.heal();
         cluster.converge(30);
     }
+
+    @RepeatedTest(SEEDS)
+    void heartbeatsThatAreLateOnOverloadedNodesDoNotPassForAPartition() {
+        SimulatedCluster cluster = cluster("aaaaa", 5);
+        int before = cluster.transfers;
+        cluster.lostHeartbeats = 0.65;
+
+        for (int second = 0; second < 120; second++) {
+            cluster.disturb("the nodes are overloaded");
+            cluster.run(1);
+        }
+
+        assertThat(cluster.transfers).isEqualTo(before);
+    }
 }

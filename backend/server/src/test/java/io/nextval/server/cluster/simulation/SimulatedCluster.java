@@ -59,6 +59,9 @@ final class SimulatedCluster {
     /** Whether nodes that start from now on make the groups follow the nodes. */
     boolean regroups;
 
+    /** A fault: the share of the polls that get no answer in time. */
+    double lostHeartbeats;
+
     int transfers;
 
     /** When a fault last began or ended, or an operator last did something. */

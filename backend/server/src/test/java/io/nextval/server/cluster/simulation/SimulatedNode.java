@@ -179,7 +179,9 @@ final class SimulatedNode {
                 for (SimulatedNode other : cluster.nodes) {
                     if (peers.contains(other.id)
                             && other.runs()
-                            && cluster.connects(SimulatedNode.this, other)) {
+                            && cluster.connects(SimulatedNode.this, other)
+                            && (cluster.lostHeartbeats == 0
+                                    || cluster.random.nextDouble() > cluster.lostHeartbeats)) {
                         controller.received(other.id, other.heartbeat());
                     }
                 }
