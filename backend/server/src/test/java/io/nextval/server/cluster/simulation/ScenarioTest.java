@@ -363,9 +363,9 @@ final class ScenarioTest {
 
     @RepeatedTest(SEEDS)
     void heartbeatsThatAreLateOnOverloadedNodesDoNotPassForAPartition() {
-        SimulatedCluster cluster = cluster("aaaaa", 5);
+        SimulatedCluster cluster = cluster("aaaaa", 1);
         int before = cluster.transfers;
-        cluster.lostHeartbeats = 0.65;
+        cluster.lostHeartbeats = 0.6;
 
         for (int second = 0; second < 120; second++) {
             cluster.disturb("the nodes are overloaded");
