@@ -36,8 +36,8 @@ public record ClusterHealth(
     }
 
     /**
-     * The nodes that are not known to have a {@link ClusterVersion}, by id, with the versions that
-     * they reported last. Empty if the catalog proves the version.
+     * The nodes that are not known to have a cluster version, by id, with the versions that they
+     * reported last. Empty if the catalog proves the version.
      */
     public Map<String, Integer> olderThan(int version) {
         Map<String, Integer> older = new TreeMap<>();

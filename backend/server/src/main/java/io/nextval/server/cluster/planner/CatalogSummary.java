@@ -55,7 +55,7 @@ public record CatalogSummary(
      * Reads a replica of the catalog, on any thread.
      *
      * @param localGroups how many replicas this node has, the catalog included
-     * @param createdGroups see {@link ClusterHealth#createdGroups}
+     * @param createdGroups how many of them it has finished creating
      */
     public static CatalogSummary of(GroupState catalog, int localGroups, int createdGroups) {
         TaskInfo task = catalog.currentTask(); // first: a task ends after it has changed the slots
