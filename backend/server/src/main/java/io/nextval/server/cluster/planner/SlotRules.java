@@ -22,8 +22,8 @@ import java.util.Optional;
 
 /**
  * Makes the groups follow the nodes. The catalog's leader sets the wanted number of groups, adds
- * groups, and starts the moves of the {@link SlotPlan} one batch at a time. Every node creates the
- * groups that the catalog lists. {@link TransferProtocol} explains why a move keeps the guarantees.
+ * groups, and starts the moves of the {@code SlotPlan} one batch at a time. Every node creates the
+ * groups that the catalog lists. {@code TransferProtocol} explains why a move keeps the guarantees.
  */
 final class SlotRules {
     private static final int CATALOG = GroupState.CATALOG_GROUP;
