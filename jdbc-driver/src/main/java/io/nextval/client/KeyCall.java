@@ -214,9 +214,20 @@ public final class KeyCall {
         try {
             id = lookUpId();
         } catch (ClientException e) {
-            throw deadline.isOver() ? timedOut(call.reason(), true) : retryFailed(e);
+            throw deadline.isOver()
+                    ? timedOut(
+                            call.reason()
+                                    + "; the lookup of the sequence then failed: "
+                                    + lookupProblem(e),
+                            true)
+                    : retryFailed(e);
         }
         checkId(id);
+    }
+
+    /** The lookup's message without its outcome, which is not the outcome of this call. */
+    private static String lookupProblem(ClientException e) {
+        return String.valueOf(e.getMessage()).replace("; " + ClientException.NOTHING_DONE, "");
     }
 
     private void checkId(long id) throws ClientException {
