@@ -330,9 +330,13 @@ class AlertsFaultIT {
         }
     }
 
-    /** Waits until these alerts fire, and checks that they did not before, nor any other. */
+    /** Waits until these alerts fire, from a state in which only earlier ones do. */
     private void expect(Prometheus prometheus, Set<String> expected, Cause cause) throws Exception {
-        assertThat(names(prometheus.firing())).as("before %s", expected).isSubsetOf(fired);
+        // With the shortened delays, the previous cause can fire another alert for a moment.
+        await("before " + expected)
+                .atMost(LIMIT)
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> assertThat(names(prometheus.firing())).isSubsetOf(fired));
         await(expected.toString())
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(500))
