@@ -226,7 +226,7 @@
           <execution>
             <id>integration-tests</id>
             <configuration>
-              <groups>(${tests.run}) &amp; !waits</groups>
+              <groups>(${tests.run}) &amp; !waits &amp; !alone</groups>
             </configuration>
           </execution>
           <execution>
@@ -240,6 +240,19 @@
               <groups>(${tests.run}) &amp; waits</groups>
               <forkCount>4</forkCount>
               <summaryFile>${project.build.directory}/failsafe-reports/waiting-summary.xml</summaryFile>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- @Alone: they measure time bounds. -->
+            <id>timed-integration-tests</id>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+            <configuration>
+              <groups>(${tests.run}) &amp; alone</groups>
+              <forkCount>1</forkCount>
+              <summaryFile>${project.build.directory}/failsafe-reports/timed-summary.xml</summaryFile>
             </configuration>
           </execution>
         </executions>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.FaultyMachine;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
 /** Disks that hang, are slow, fail or fill up under running nodes. */
 @Timeout(240)
 @Tag("thorough")
+@Alone
 class DiskFaultIT {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -3,6 +3,7 @@ package io.nextval.server.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -25,6 +26,7 @@ import java.util.List;
 /** When the lead passes to another node, and when it must not. */
 @Timeout(180)
 @Tag("thorough")
+@Alone
 class FailoverFaultIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -2,6 +2,7 @@ package io.nextval.server.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.NodeProcess;
 import io.nextval.testkit.Sql;
@@ -22,6 +23,7 @@ import java.util.List;
 /** How long a caller waits when its leader is killed. */
 @Timeout(300)
 @Tag("thorough")
+@Alone
 class KilledLeaderFaultIT {
     private static final int KILLS = 6;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Health;
 import io.nextval.testkit.NextvalScript;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 /** Two of three nodes are dead: a clear error in time, and everything again when one is back. */
 @Timeout(300)
 @Tag("thorough")
+@Alone
 class NoQuorumFaultIT {
     private static final Duration RETRY = Duration.ofSeconds(4);
 

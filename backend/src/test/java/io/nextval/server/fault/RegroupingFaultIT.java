@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.nextval.server.state.Slots;
+import io.nextval.testkit.Alone;
 import io.nextval.testkit.Clusters;
 import io.nextval.testkit.Distribution;
 import io.nextval.testkit.NodeAddress;
@@ -47,6 +48,7 @@ import java.util.stream.Stream;
  */
 @Timeout(400)
 @Tag("thorough")
+@Alone
 class RegroupingFaultIT {
     private static final List<String> SEQUENCES =
             IntStream.range(0, 60).mapToObj(i -> "s" + i).toList();
