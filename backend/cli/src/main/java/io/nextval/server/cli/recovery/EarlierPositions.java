@@ -28,7 +28,10 @@ final class EarlierPositions {
      */
     private record Seen(long version, int group, SequenceInfo info, List<CounterList> counters) {}
 
-    private record Rename(long version, SequenceName to) {}
+    /**
+     * @param to null if the logs lose track of the sequence there
+     */
+    private record Rename(long version, @Nullable SequenceName to) {}
 
     /** By sequence id, which a move keeps and a rename changes. */
     private final Map<Long, Seen> byId = new HashMap<>();
@@ -67,8 +70,12 @@ final class EarlierPositions {
                                         .toList()));
     }
 
-    /** Records a committed rename. Call it in the order of the tasks. */
-    void renamed(long task, SequenceName from, SequenceName to) {
+    /**
+     * Records a committed rename. Call it in the order of the tasks.
+     *
+     * @param to null to forget the positions from before the rename
+     */
+    void renamed(long task, SequenceName from, @Nullable SequenceName to) {
         renames.computeIfAbsent(from, name -> new ArrayList<>())
                 .add(new Rename(SlotCopy.versionOf(task), to));
     }
@@ -79,7 +86,11 @@ final class EarlierPositions {
         for (Seen seen : byId.values()) {
             Rename last = lastRename(seen.info().fullName(), seen.version());
 
-            Positions positions = byName.computeIfAbsent(last.to(), name -> new Positions());
+            SequenceName to = last.to();
+            if (to == null) {
+                continue;
+            }
+            Positions positions = byName.computeIfAbsent(to, name -> new Positions());
             positions.seen.add(seen);
             if (last.version() != seen.version()) {
                 positions.renamedIds.add(seen.info().id());

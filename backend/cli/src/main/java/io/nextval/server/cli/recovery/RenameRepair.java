@@ -45,6 +45,7 @@ final class RenameRepair {
             long task, Task.RenameSequence rename, boolean commit, long sequenceId, Saved saved) {}
 
     private final SlotOwners slots;
+    private final TransferHistory history;
     private final TransferAudit audit;
     private final Map<Target, Saved> saved = new HashMap<>();
     private final List<Step> steps = new ArrayList<>();
@@ -56,6 +57,7 @@ final class RenameRepair {
 
     RenameRepair(SlotOwners slots, TransferHistory history, TransferAudit audit) {
         this.slots = slots;
+        this.history = history;
         this.audit = audit;
         for (TransferHistory.Entry entry : history.entries()) {
             if (entry.transfer() instanceof Task.RenameSequence rename) {
@@ -131,7 +133,12 @@ final class RenameRepair {
             }
             boolean exists = !targetLacks || install(step, to, earlier);
             if (step.commit()) {
-                earlier.renamed(step.task(), name(from), name(to));
+                // After a task that no log shows, another sequence may have the name. Earlier
+                // positions are not needed then: the target has finished the rename, so all
+                // entries before it were committed.
+                boolean tracked =
+                        targetLacks || history.covers(step.task(), slots.newest(to).seenTask());
+                earlier.renamed(step.task(), name(from), tracked ? name(to) : null);
                 if (exists && (sourceLacks || targetLacks)) {
                     notes.add("the rename of " + text(step.rename()) + " is completed");
                 }

@@ -247,6 +247,27 @@ final class RecoveredGroupsTest {
     }
 
     @Test
+    void givesNoEarlierPositionToAnotherSequenceThatTookTheNameInASnapshot() throws IOException {
+        String other = nameIn(0, "other");
+        cluster.create(other, 1);
+        cluster.create(B, 2);
+        cluster.rename(B, A, true);
+        cluster.rename(A, nameIn(0, "last"), true);
+        cluster.rename(other, A, true);
+        int now = cluster.now();
+
+        RecoveredGroups groups =
+                cluster.recover(
+                        List.of(
+                                cluster.cut(0, now, now),
+                                cluster.cut(1, now, now),
+                                cluster.cut(2, 0, now)));
+
+        assertThat(numberFor(assertConsistent(groups).get(1), A, "new"))
+                .isEqualTo(RANGE + MARGIN + 1);
+    }
+
+    @Test
     void namesARenamedSequenceThatNoDirectoryHas() throws IOException {
         cluster.create(A, 1);
         int before = cluster.now();
