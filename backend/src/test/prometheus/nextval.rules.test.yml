@@ -276,3 +276,15 @@ tests:
           - {labels: '{alertname="NextvalSequenceDamaged"}', value: 1}
           - {labels: '{alertname="NextvalWrongNode"}', value: 1}
       - {eval_time: 9m, expr: 'ALERTS{alertname="NextvalGroupUnreachable"}', exp_samples: []}
+
+  - name: one sequence always has a young open number, and another keeps one for good
+    interval: 1m
+    input_series:
+      - {series: 'nextval_sequence_oldest_open_seconds{job="nextval", instance="db1", schema="public", sequence="busy"}', values: '5x80'}
+      - {series: 'nextval_sequence_oldest_open_seconds{job="nextval", instance="db1", schema="public", sequence="inv"}', values: '0+60x80'}
+    promql_expr_test:
+      - {eval_time: 65m, expr: 'ALERTS{alertstate="firing"}', exp_samples: []}
+      - eval_time: 75m
+        expr: count by (alertname, sequence) (ALERTS{alertstate="firing"})
+        exp_samples:
+          - {labels: '{alertname="NextvalOldOpenNumbers", sequence="inv"}', value: 1}

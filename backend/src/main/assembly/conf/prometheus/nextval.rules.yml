@@ -237,6 +237,20 @@ groups:
             Clients and other nodes reject an expired certificate. Replace the files of tls_cert and
             tls_key; the node reloads them without a restart.
 
+      # Applications settle a number within seconds, and Hibernate catches up within a minute.
+      - alert: NextvalOldOpenNumbers
+        expr: max by (job, schema, sequence) (nextval_sequence_oldest_open_seconds) > 3600
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Sequence {{ $labels.schema }}.{{ $labels.sequence }} of {{ $labels.job }} has had an open number for
+            {{ $value | humanizeDuration }}
+          description: >-
+            An application drew a number, and has neither settled nor voided it. `nextval audit --documents`
+            shows whether its document exists. Repeat the request, or void the number.
+
       # The condition on the used range keeps a single bulk load from firing this alert.
       - alert: NextvalSequenceEnds
         expr: >-

@@ -61,6 +61,7 @@ final class ArchitectureTest {
                     "endpoint.postgres",
                     "endpoint.http",
                     "monitoring.metrics",
+                    "monitoring.report",
                     "monitoring.page",
                     "node",
                     "embedded",

@@ -33,7 +33,7 @@ public final class CodeFormat {
         }
     }
 
-    private enum Field {
+    enum Field {
         LITERAL,
         N,
         SERIES,
@@ -52,7 +52,7 @@ public final class CodeFormat {
      * @param text of a literal
      * @param width of the number
      */
-    private record Part(Field field, String text, int width) {}
+    record Part(Field field, String text, int width) {}
 
     private final List<Part> parts;
 
@@ -144,6 +144,10 @@ public final class CodeFormat {
                                             + " {EE}, {MM}, {DD}, {luhn}, {mod97} and {rf}");
                 };
         return new Part(field, "", 1);
+    }
+
+    List<Part> parts() {
+        return parts;
     }
 
     /** Whether the text depends on a date. */

@@ -38,6 +38,12 @@ public final class CounterArguments {
         return text(NamedArgument.Name.KEY, named, parameters);
     }
 
+    /** The formatted number; null if the call has none. */
+    public static @Nullable String code(
+            List<NamedArgument> named, List<@Nullable Object> parameters) throws SqlException {
+        return text(NamedArgument.Name.CODE, named, parameters);
+    }
+
     private static @Nullable String text(
             NamedArgument.Name name, List<NamedArgument> named, List<@Nullable Object> parameters)
             throws SqlException {

@@ -6,6 +6,7 @@ import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.statement.ShowCounters;
 
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
@@ -42,6 +43,17 @@ final class CounterText {
 
     static String of(NamedArgument argument) {
         return argument.name().word() + " => " + ExpressionText.of(argument.value());
+    }
+
+    /** The values of one name, as an ARRAY if there are several. */
+    static String of(List<NamedArgument> values) {
+        return values.size() == 1
+                ? of(values.get(0))
+                : values.stream()
+                        .map(one -> ExpressionText.of(one.value()))
+                        .collect(
+                                Collectors.joining(
+                                        ", ", values.get(0).name().word() + " => ARRAY[", "]"));
     }
 
     static String of(ShowCounters show) {

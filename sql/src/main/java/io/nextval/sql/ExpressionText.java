@@ -3,6 +3,7 @@ package io.nextval.sql;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.ForwardSetval;
+import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.statement.SequenceReference;
 
 import org.jspecify.annotations.Nullable;
@@ -90,9 +91,15 @@ public final class ExpressionText {
         arguments.add(sequence(call.sequence()));
         call.numbers().forEach(number -> arguments.add(of(number)));
         if (call.reason() != null) {
-            arguments.add(of(call.reason()));
+            arguments.add((call.numbers().isEmpty() ? "reason => " : "") + of(call.reason()));
         }
-        call.named().forEach(argument -> arguments.add(CounterText.of(argument)));
+        call.named().stream()
+                .map(NamedArgument::name)
+                .distinct()
+                .forEach(
+                        name ->
+                                arguments.add(
+                                        CounterText.of(NamedArgument.all(call.named(), name))));
         boolean plain = call.label().equals(call.function().word());
         return arguments + (plain ? "" : " AS " + Identifier.quoteIfNeeded(call.label()));
     }

@@ -48,6 +48,12 @@ public record Numbering(boolean series, Per per, int startMonth, String zone, St
         return series || needsDate();
     }
 
+    /** Whether the texts contain their series. */
+    public boolean printsSeries() {
+        return CodeFormat.of(format).parts().stream()
+                .anyMatch(part -> part.field() == CodeFormat.Field.SERIES);
+    }
+
     /** Whether both select the same counters and write the same texts. */
     public boolean numbersLike(Numbering other) {
         return equals(new Numbering(other.series, other.per, other.startMonth, zone, other.format));

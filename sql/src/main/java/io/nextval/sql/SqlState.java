@@ -17,6 +17,9 @@ public final class SqlState {
     /** A new counter began after the margin of a restore. */
     public static final String COUNTER_SKIPPED = "01NV5";
 
+    /** A known idempotency key has a number of another period than the call's date. */
+    public static final String OTHER_PERIOD = "01NV6";
+
     public static final String WRONG_PARAMETER_COUNT = "07001";
     public static final String UNABLE_TO_CONNECT = "08001";
     public static final String CONNECTION_FAILURE = "08006";

@@ -59,6 +59,7 @@ class AlertsFaultIT {
                     "NextvalCertificateExpires",
                     "NextvalDiskFilling",
                     "NextvalMemoryFilling",
+                    "NextvalOldOpenNumbers",
                     "NextvalOverloaded",
                     "NextvalSequenceEnds",
                     "NextvalSlowCommit",
@@ -212,7 +213,9 @@ class AlertsFaultIT {
         String rules = Files.readString(RULES);
         Files.writeString(
                 directory.resolve("nextval.rules.yml"),
-                rules.replaceAll("for: \\w+", "for: 2s").replace("[5m]", "[10s]"));
+                rules.replaceAll("for: \\w+", "for: 2s")
+                        .replace("[5m]", "[10s]")
+                        .replace("> 3600", "> 1"));
         Prometheus prometheus = new Prometheus(programs, directory, scraping(cluster.nodes()));
         await("first figures")
                 .atMost(LIMIT)
@@ -290,6 +293,7 @@ class AlertsFaultIT {
 
     private void fillMemory(Prometheus prometheus, String url) throws Exception {
         Sql.execute(url, "CREATE SEQUENCE invoices WITH ACCOUNTS");
+        expect(prometheus, Set.of("NextvalOldOpenNumbers"), once(() -> Sql.next(url, "invoices")));
         // 2,400,000 open numbers take 110 of the 130 MiB that a heap of 384 MiB gives to data.
         for (int i = 0; i < 48; i++) {
             await().atMost(LIMIT)

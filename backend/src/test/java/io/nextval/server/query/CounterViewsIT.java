@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
 final class CounterViewsIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final Path MANUAL =
-            Path.of(System.getProperty("basedir", "."), "../docs/keys.md");
+            Path.of(System.getProperty("basedir", "."), "../docs/audit.md");
     private static final String OPTIONS =
             "WITH SERIES PER YEAR STARTING MONTH 4 TIME ZONE 'Asia/Kolkata' FORMAT 'it''s {YY}/{MM}/{N:3}'";
 
@@ -247,20 +247,19 @@ final class CounterViewsIT {
     @Test
     void theAuditorsReportOfTheManualGivesWhatTheManualShows() throws IOException {
         String section =
-                Files.readString(MANUAL)
-                        .split("### Per series and period", -1)[1]
-                        .split("\n## ", -1)[0];
+                Files.readString(MANUAL).split("## The report", -1)[1].split("\n## ", -1)[0];
         List<String> blocks =
                 Pattern.compile("(?s)```\\w+\n(.*?)```")
                         .matcher(section)
                         .results()
                         .map(block -> block.group(1))
                         .toList();
-        assertThat(blocks).hasSize(7);
+        assertThat(blocks).hasSize(3);
         assertThat(command("sql", url, "-c", blocks.get(0))).doesNotContain("ERROR");
-        for (int query = 1; query < blocks.size(); query += 2) {
-            assertThat(command("sql", url, "-q", "--format=csv", "-c", blocks.get(query)))
-                    .isEqualToNormalizingNewlines(blocks.get(query + 1));
-        }
+        assertThat(
+                        command(
+                                (blocks.get(1).strip().substring("nextval ".length()) + " " + url)
+                                        .split(" ")))
+                .contains(blocks.get(2));
     }
 }

@@ -129,6 +129,9 @@ public final class Handshake {
         if (!settings.applicationName().isEmpty()) {
             properties.put("applicationName", settings.applicationName());
         }
+        if (settings.gateway()) {
+            properties.put("gateway", "true");
+        }
         return new Hello(
                 VERSION_MIN,
                 WireLimits.VERSION_MAX,

@@ -16,6 +16,7 @@ import java.util.List;
  * @param loginTimeoutMillis how long the whole attempt may take, including TLS, Hello, the login
  *     and any topology request
  * @param answerTimeoutMillis how long a node may stay silent before its requests are sent elsewhere
+ * @param gateway whether a node uses the client to serve PostgreSQL and HTTP clients
  */
 public record ClientSettings(
         List<Endpoint> endpoints,
@@ -28,12 +29,41 @@ public record ClientSettings(
         int connectTimeoutMillis,
         int loginTimeoutMillis,
         int answerTimeoutMillis,
-        boolean tcpKeepAlive) {
+        boolean tcpKeepAlive,
+        boolean gateway) {
     /** A node in this JVM: the kind is {@code mem} or {@code embedded}. */
     public record Embedded(String kind, String nameOrDir) {}
 
     public ClientSettings {
         endpoints = List.copyOf(endpoints);
+    }
+
+    /** Creates the settings of an application. */
+    public ClientSettings(
+            List<Endpoint> endpoints,
+            @Nullable Embedded embedded,
+            String user,
+            Password password,
+            String applicationName,
+            TlsSettings tls,
+            ChannelBindingMode channelBinding,
+            int connectTimeoutMillis,
+            int loginTimeoutMillis,
+            int answerTimeoutMillis,
+            boolean tcpKeepAlive) {
+        this(
+                endpoints,
+                embedded,
+                user,
+                password,
+                applicationName,
+                tls,
+                channelBinding,
+                connectTimeoutMillis,
+                loginTimeoutMillis,
+                answerTimeoutMillis,
+                tcpKeepAlive,
+                false);
     }
 
     /** Creates settings with no password, default TLS, and one timeout for connecting and login. */
@@ -80,6 +110,7 @@ public record ClientSettings(
                 connectTimeoutMillis,
                 loginTimeoutMillis,
                 answerTimeoutMillis,
-                tcpKeepAlive);
+                tcpKeepAlive,
+                gateway);
     }
 }

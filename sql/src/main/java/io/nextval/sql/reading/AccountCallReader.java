@@ -7,6 +7,7 @@ import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AccountCall.Function;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.text.SourceText;
 
 import org.apache.calcite.sql.SqlCall;
@@ -53,18 +54,37 @@ final class AccountCallReader {
     private AccountCall call(Function function, String label, SqlCall call, int position)
             throws SqlException {
         ArgumentReader arguments = new ArgumentReader(source, names, expressions);
-        arguments.read(call, function.word(), false);
-        List<SqlNode> operands = arguments.positional();
-        boolean hasReason =
-                function == Function.VOID || (function == Function.ADVANCE && operands.size() == 3);
-        int given = operands.size() - 1 - (hasReason ? 1 : 0);
+        arguments.read(
+                call,
+                function.word(),
+                switch (function) {
+                    case SETTLE -> ArgumentReader.OF_SETTLE;
+                    case VOID -> ArgumentReader.OF_VOID;
+                    default -> ArgumentReader.OF_COUNTER;
+                });
+        List<SqlNode> operands = new ArrayList<>(arguments.positional());
+        SqlNode reason = arguments.reason();
+        if (reason == null
+                && (function == Function.VOID
+                        ? operands.size() > 1
+                        : function == Function.ADVANCE && operands.size() == 3)) {
+            reason = operands.remove(operands.size() - 1);
+        }
+        int positional = operands.size() - 1;
+        int keys = NamedArgument.all(arguments.named(), NamedArgument.Name.KEY).size();
+        int codes = NamedArgument.all(arguments.named(), NamedArgument.Name.CODE).size();
+        int given = positional + keys + codes;
         boolean right =
                 switch (function) {
                     case SETTLED -> given == 0;
                     case FORGET, ADVANCE -> given == 1;
-                    case SETTLE, VOID -> given >= 1;
+                    case SETTLE, VOID ->
+                            given >= 1 && given == Math.max(positional, Math.max(keys, codes));
                 };
-        if (!right || call.getFunctionQuantifier() != null) {
+        if (!right
+                || operands.isEmpty()
+                || (function == Function.VOID && reason == null)
+                || call.getFunctionQuantifier() != null) {
             throw wrong(function, position);
         } else if (given > SqlLimits.ACCOUNT_NUMBERS_MAX) {
             throw Errors.error(
@@ -73,8 +93,9 @@ final class AccountCallReader {
                     "split them across several calls",
                     position);
         }
+        checkLengths(arguments.named(), given, position);
         List<Expression> numbers = new ArrayList<>();
-        for (SqlNode operand : operands.subList(1, 1 + given)) {
+        for (SqlNode operand : operands.subList(1, operands.size())) {
             Expression number = number(function, operand);
             if (number == null
                     || (number instanceof Expression.Literal literal && literal.value() == null)) {
@@ -87,9 +108,28 @@ final class AccountCallReader {
                 label,
                 expressions.sequence(operands.get(0), function.rule(), function.hint()),
                 numbers,
-                hasReason ? reason(function, operands.get(operands.size() - 1)) : null,
+                reason == null ? null : reason(function, reason),
                 arguments.named(),
                 source.parameterCount());
+    }
+
+    private static void checkLengths(List<NamedArgument> named, int documents, int position)
+            throws SqlException {
+        for (NamedArgument.Name name : ArgumentReader.OF_COUNTER) {
+            int length = NamedArgument.all(named, name).size();
+            if (length > 1 && length != documents) {
+                throw Errors.error(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        name.word()
+                                + " has "
+                                + length
+                                + " elements, but the call names "
+                                + documents
+                                + (documents == 1 ? " number" : " numbers"),
+                        "pass one value for all numbers, or an ARRAY with one for each",
+                        position);
+            }
+        }
     }
 
     private @Nullable Expression number(Function function, SqlNode operand) throws SqlException {
@@ -100,7 +140,7 @@ final class AccountCallReader {
                     ? Errors.error(
                             e.sqlState(),
                             e.getMessage(),
-                            "pass the bare number, which nextval.numbers shows beside its code"
+                            "pass the bare number, or write code => before a formatted one"
                                     + FunctionReader.BY_NAME,
                             e.position())
                     : e;

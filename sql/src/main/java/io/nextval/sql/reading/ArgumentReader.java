@@ -8,6 +8,7 @@ import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.Expression;
 import io.nextval.sql.statement.NamedArgument;
+import io.nextval.sql.statement.NamedArgument.Name;
 import io.nextval.sql.text.SourceText;
 
 import org.apache.calcite.sql.SqlCall;
@@ -23,14 +24,21 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Splits the arguments of a call into those by position and those by name. For one call. */
 final class ArgumentReader {
+    static final List<Name> OF_COUNTER = List.of(Name.SERIES, Name.ON_DATE);
+    static final List<Name> OF_KEY = List.of(Name.SERIES, Name.ON_DATE, Name.KEY);
+    static final List<Name> OF_SETTLE = List.of(Name.SERIES, Name.ON_DATE, Name.KEY, Name.CODE);
+    static final List<Name> OF_VOID = List.of(Name.values());
+
     private final SourceText source;
     private final Names names;
     private final ExpressionReader expressions;
     private final List<SqlNode> positional = new ArrayList<>();
     private final List<NamedArgument> named = new ArrayList<>();
+    private @Nullable SqlNode reason;
 
     ArgumentReader(SourceText source, Names names, ExpressionReader expressions) {
         this.source = source;
@@ -49,19 +57,20 @@ final class ArgumentReader {
     /**
      * Reads the named arguments, and keeps the others for {@link #positional}.
      *
-     * @param takesKey whether {@code key} may be among them
+     * @param allowed the names that the function has; with {@code code}, the values may be arrays
      * @throws SqlException 42601 for a repeated name or a wrong order, 42883 for an unknown name
      */
-    void read(SqlCall call, String function, boolean takesKey) throws SqlException {
+    void read(SqlCall call, String function, List<Name> allowed) throws SqlException {
         for (SqlNode operand : call.getOperandList()) {
             int position = Positions.of(operand, source);
             if (isNamed(operand)) {
                 SqlCall assignment = (SqlCall) operand;
                 SqlIdentifier name = assignment.operand(1);
                 add(
-                        name(names.simple(name), function, takesKey, Positions.of(name, source)),
-                        assignment.operand(0));
-            } else if (named.isEmpty()) {
+                        name(names.simple(name), function, allowed, Positions.of(name, source)),
+                        assignment.operand(0),
+                        allowed.contains(Name.CODE));
+            } else if (named.isEmpty() && reason == null) {
                 positional.add(operand);
             } else {
                 throw Errors.error(
@@ -81,16 +90,21 @@ final class ArgumentReader {
         return named;
     }
 
+    /** The argument {@code reason}, which is not among {@link #named}. */
+    @Nullable SqlNode reason() {
+        return reason;
+    }
+
     /** Takes a positional argument as the key, which then comes first. */
     void addKey(SqlNode key) throws SqlException {
-        add(NamedArgument.Name.KEY, key);
+        add(Name.KEY, key, false);
         named.add(0, named.remove(named.size() - 1));
     }
 
-    private static NamedArgument.Name name(
-            String written, String function, boolean takesKey, int position) throws SqlException {
-        for (NamedArgument.Name name : NamedArgument.Name.values()) {
-            if (name.word().equals(written) && (takesKey || name != NamedArgument.Name.KEY)) {
+    private static Name name(String written, String function, List<Name> allowed, int position)
+            throws SqlException {
+        for (Name name : allowed) {
+            if (name.word().equals(written)) {
                 return name;
             }
         }
@@ -102,22 +116,37 @@ final class ArgumentReader {
                         + Errors.shorten(written)
                         + '"',
                 "its named arguments are "
-                        + (takesKey ? "series, on_date and key" : "series and on_date"),
+                        + allowed.stream()
+                                .map(Name::word)
+                                .collect(Collectors.joining(", "))
+                                .replaceFirst(", (\\w+)$", " and $1"),
                 position);
     }
 
-    private void add(NamedArgument.Name name, SqlNode node) throws SqlException {
-        int position = Positions.of(node, source);
-        if (NamedArgument.find(named, name) != null) {
+    private void add(Name name, SqlNode node, boolean takesArray) throws SqlException {
+        if (name == Name.REASON ? reason != null : NamedArgument.find(named, name) != null) {
             throw Errors.error(
                     SqlState.SYNTAX_ERROR,
                     "argument name \"" + name.word() + "\" used more than once",
                     "",
-                    position);
-        } else if (SqlUtil.isNullLiteral(node, true)) {
+                    Positions.of(node, source));
+        } else if (name == Name.REASON) {
+            reason = node;
+        } else if (takesArray && node.getKind() == SqlKind.ARRAY_VALUE_CONSTRUCTOR) {
+            for (SqlNode element : ((SqlCall) node).getOperandList()) {
+                addValue(name, element);
+            }
+        } else {
+            addValue(name, node);
+        }
+    }
+
+    private void addValue(Name name, SqlNode node) throws SqlException {
+        int position = Positions.of(node, source);
+        if (SqlUtil.isNullLiteral(node, true)) {
             throw CounterArguments.isNull(name, position);
         }
-        boolean isDate = name == NamedArgument.Name.ON_DATE;
+        boolean isDate = name == Name.ON_DATE;
         Expression value;
         try {
             value = isDate ? date(node) : new KeyReader(source, names, expressions).read(node);

@@ -57,8 +57,9 @@ final class CounterCallReader {
         arguments.read(
                 found.call(),
                 function.word(),
-                function != CounterCall.Function.PEEKCODE
-                        && function != CounterCall.Function.SETVAL);
+                function == CounterCall.Function.PEEKCODE || function == CounterCall.Function.SETVAL
+                        ? ArgumentReader.OF_COUNTER
+                        : ArgumentReader.OF_KEY);
         List<SqlNode> positional = arguments.positional();
         List<Expression> values = List.of();
         int expected = 1;

@@ -2,8 +2,10 @@ package io.nextval.sql.statement;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * {@code SELECT settle('s', 17)} and its like: what a sequence's accounts are told or asked.
@@ -11,7 +13,8 @@ import java.util.Locale;
  * @param label of its column
  * @param numbers expressions without sequence functions, bigint
  * @param reason text; of {@link Function#VOID}, and perhaps of {@link Function#ADVANCE}, else null
- * @param named the series and the date of a counter, in the order of the text
+ * @param named the series, date, key and code, in the order of the text; each element of an ARRAY
+ *     is one item
  */
 public record AccountCall(
         Function function,
@@ -26,11 +29,13 @@ public record AccountCall(
     /** What is called. */
     public enum Function {
         /** Says that what has these numbers is stored. */
-        SETTLE("settle takes the name of a sequence and its numbers", "'name', 17"),
+        SETTLE(
+                "settle takes the name of a sequence and its numbers, or a key, or a code",
+                "'name', 17"),
 
         /** Says that nothing will ever have these numbers. */
         VOID(
-                "void takes the name of a sequence, its numbers and the reason",
+                "void takes the name of a sequence, its numbers or a key or a code, and the reason",
                 "'name', 17, 'customer cancelled'"),
 
         /** Asks up to where all numbers are settled or void. */
@@ -79,5 +84,35 @@ public record AccountCall(
     public AccountCall {
         numbers = List.copyOf(numbers);
         named = List.copyOf(named);
+    }
+
+    /** Whether it names keys, codes or the numbers of several counters. */
+    public boolean namesDocuments() {
+        return named.stream()
+                .anyMatch(
+                        one ->
+                                one.name() == NamedArgument.Name.KEY
+                                        || one.name() == NamedArgument.Name.CODE
+                                        || NamedArgument.all(named, one.name()).size() > 1);
+    }
+
+    /** How many numbers, keys or codes it names. */
+    public int size() {
+        return numbers.size()
+                + NamedArgument.all(named, NamedArgument.Name.KEY).size()
+                + NamedArgument.all(named, NamedArgument.Name.CODE).size();
+    }
+
+    /** The named arguments of each number, key or code. A single value applies to all. */
+    public List<List<NamedArgument>> namedByDocument() {
+        List<List<NamedArgument>> documents =
+                Stream.<List<NamedArgument>>generate(ArrayList::new).limit(size()).toList();
+        for (NamedArgument.Name name : NamedArgument.Name.values()) {
+            List<NamedArgument> values = NamedArgument.all(named, name);
+            for (int i = 0; i < documents.size() && !values.isEmpty(); i++) {
+                documents.get(i).add(values.get(values.size() == 1 ? 0 : i));
+            }
+        }
+        return documents;
     }
 }

@@ -16,7 +16,9 @@ public record NamedArgument(Name name, Expression value) {
     public enum Name {
         SERIES,
         ON_DATE,
-        KEY;
+        KEY,
+        CODE,
+        REASON;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -31,5 +33,10 @@ public record NamedArgument(Name name, Expression value) {
             }
         }
         return null;
+    }
+
+    /** The values of this name: several if the argument is an ARRAY. */
+    public static List<NamedArgument> all(List<NamedArgument> arguments, Name name) {
+        return arguments.stream().filter(argument -> argument.name() == name).toList();
     }
 }

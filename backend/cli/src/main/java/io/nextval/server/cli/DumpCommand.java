@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
         description = {
             "Back up a cluster as a SQL script.",
             "The dump contains users, schemas, sequences, idempotency keys and"
-                    + " accounts. Restore it with nextval import --from.",
+                    + " accounts. Restore it with nextval restore.",
             "Requires a superuser. The dump contains password verifiers, so store it" + " securely."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -63,8 +63,8 @@ final class DumpCommand implements Callable<Integer> {
             names = "--margin",
             paramLabel = "N",
             description =
-                    "Number of values that each sequence skips when restored, to cover"
-                            + " those issued after the dump. Default: 1000.")
+                    "Number of values that each sequence skips when the dump is loaded with"
+                            + " import or sql, and at least with restore. Default: 1000.")
     private long margin = 1_000;
 
     DumpCommand(Streams streams, Map<String, String> environment) {

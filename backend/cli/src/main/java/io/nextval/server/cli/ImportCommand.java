@@ -1,7 +1,10 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.MarginEstimate;
 import io.nextval.server.cli.connect.Passwords;
+import io.nextval.server.cli.connect.SourceDatabase;
 import io.nextval.server.cli.connect.Target;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.importing.ImportFile;
@@ -11,7 +14,6 @@ import io.nextval.server.cli.importing.NameFilter;
 import io.nextval.server.cli.importing.Outcome;
 import io.nextval.server.cli.importing.ReadOptions;
 import io.nextval.server.cli.importing.Report;
-import io.nextval.server.cli.importing.SourceDatabase;
 import io.nextval.server.cli.importing.Steps;
 import io.nextval.server.cli.importing.script.Dialect;
 import io.nextval.server.cli.importing.script.Dump;
@@ -35,8 +37,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -62,6 +67,7 @@ import java.util.concurrent.Callable;
 final class ImportCommand implements Callable<Integer> {
     private static final String FROM_PASSWORD_VARIABLE = "NEXTVAL_FROM_PASSWORD";
     private static final long MARGIN = 1_000;
+    private static final int WARNINGS_MAX = 20;
 
     private final Streams streams;
     private final Map<String, String> environment;
@@ -277,10 +283,47 @@ final class ImportCommand implements Callable<Integer> {
                         name,
                         DumpLoader.load(
                                 dump, charset, schemas, reading(), () -> open(target), writing(0)));
+        warnOfSmallMargin(DumpPositions.read(dump, charset));
         if (!dryRun) {
             streams.err().println(DumpMarks.LOST_KEYS.formatted("this dump was taken"));
         }
         return code;
+    }
+
+    private void warnOfSmallMargin(@Nullable DumpPositions dump) {
+        if (dump == null) {
+            return;
+        }
+        long skipped =
+                dump.margin() + Math.min(writing(0).margin(), Long.MAX_VALUE - dump.margin());
+        Duration age = Duration.between(dump.taken(), Instant.now());
+        List<String> warnings = new ArrayList<>();
+        dump.rates()
+                .forEach(
+                        (name, rate) -> {
+                            MarginEstimate estimate = MarginEstimate.of(rate, age);
+                            if (estimate.values() > skipped
+                                    && !rate.equals(DumpPositions.Rate.NONE)
+                                    && reading().wanted().test(name.name())
+                                    && (schemas.isEmpty() || schemas.contains(name.schema()))) {
+                                warnings.add(
+                                        String.format(
+                                                Locale.ROOT,
+                                                "warning: %s skips %,d values, but the estimate for a restore is %,d: %s",
+                                                name.toSql(),
+                                                skipped,
+                                                estimate.values(),
+                                                estimate.calculation()));
+                            }
+                        });
+        warnings.stream().limit(WARNINGS_MAX).forEach(streams.err()::println);
+        if (!warnings.isEmpty()) {
+            streams.err()
+                    .println(
+                            "Sequences with a margin below the estimate: "
+                                    + warnings.size()
+                                    + ". If they issued numbers after the dump, run nextval restore or import again with a larger --margin, before clients resume.");
+        }
     }
 
     private int importDatabase() throws IOException, SQLException {

@@ -64,8 +64,10 @@ public final class Launcher {
         commands.put("bench", () -> new BenchCommand(streams));
         commands.put("import", () -> new ImportCommand(streams, System.getenv()));
         commands.put("dump", () -> new DumpCommand(streams, System.getenv()));
+        commands.put("restore", () -> new RestoreCommand(streams, System.getenv()));
+        commands.put("audit", () -> new AuditCommand(streams, System.getenv()));
         commands.put("reconcile", () -> new ReconcileCommand(streams, System.getenv()));
-        commands.put("recover", () -> new RecoverCommand(streams));
+        commands.put("recover", () -> new RecoverCommand(streams, System.getenv()));
         commands.put("prepare", () -> new PrepareCommand(streams));
         commands.put("version", () -> new VersionCommand(streams));
         Supplier<Object> named = args.length == 0 ? null : commands.get(args[0]);

@@ -1,31 +1,25 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.Definitions;
-import io.nextval.server.cli.reconcile.CounterColumns;
-import io.nextval.server.cli.reconcile.PairFile;
-import io.nextval.server.cli.reconcile.Reconciler;
+import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.DocumentColumns;
+import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.documents.DocumentTable;
+import io.nextval.server.cli.documents.Reconciler;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
-import io.nextval.server.text.TextFile;
-import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
-import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
-
-import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,9 +31,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "reconcile",
         description = {
-            "Load idempotency keys and their numbers from CSV into a sequence.",
+            "Load idempotency keys and their numbers from CSV or a database into a sequence.",
             "Use it after a restore or a migration. number_for then returns the loaded"
-                    + " number for each key, and the account of that number is settled. If any"
+                    + " number for each key, and the account of that number is settled, unless"
+                    + " its row has another state. If any"
                     + " pair conflicts, nothing is loaded. Loading the same file again changes"
                     + " nothing. Requires a superuser."
         },
@@ -69,54 +64,14 @@ final class ReconcileCommand implements Callable<Integer> {
     @Option(
             names = "--from",
             required = true,
-            paramLabel = "FILE",
+            paramLabel = "SOURCE",
             description =
-                    "CSV file to load, or - for standard input. Without a header row, the"
-                            + " key is the first column.")
-    private Path from = Path.of("");
+                    "CSV file to load, - for standard input, or a JDBC URL with --query."
+                            + " Without a header row, the key is the first column.")
+    private String from = "";
 
-    @Option(
-            names = "--key-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of the keys: a header name, or a position starting at 1."
-                            + " Default: key.")
-    private @Nullable String keyColumn;
-
-    @Option(
-            names = "--number-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of the numbers: a header name, or a position starting at 1."
-                            + " Default: number.")
-    private @Nullable String numberColumn;
-
-    @Option(
-            names = "--code-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of the formatted numbers that nextcode returned, instead of --number-column.")
-    private @Nullable String codeColumn;
-
-    @Option(
-            names = "--series-column",
-            paramLabel = "COLUMN",
-            description = "Column of the series, for a sequence WITH SERIES. Default: series.")
-    private @Nullable String seriesColumn;
-
-    @Option(
-            names = "--date-column",
-            paramLabel = "COLUMN",
-            description =
-                    "Column of the documents' dates, as in 2026-03-31, for a sequence with PER or a date in its FORMAT. Default: on_date or date.")
-    private @Nullable String dateColumn;
-
-    @Option(
-            names = "--encoding",
-            paramLabel = "NAME",
-            description =
-                    "Encoding of a file that is not UTF-8 or UTF-16, such as" + " windows-1252.")
-    private @Nullable Charset encoding;
+    @Mixin private ColumnOptions columns = new ColumnOptions();
+    @Mixin private DatabaseOptions database = new DatabaseOptions();
 
     @Option(names = "--dry-run", description = "Check for conflicts without writing anything.")
     private boolean dryRun;
@@ -128,27 +83,30 @@ final class ReconcileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (codeColumn != null && numberColumn != null) {
-            throw usage("--code-column replaces --number-column; give only one of them");
+        DocumentColumns named = columns.columns();
+        DocumentSource source =
+                database.sources(List.of(from), columns.query(), streams, environment).get(0);
+        try (DocumentTable table = new DocumentTable(source.name(), named, true)) {
+            source.readInto(table);
+            return load(table);
         }
-        PairFile file =
-                new PairFile(
-                        from.toString().equals("-") ? "standard input" : from.toString(),
-                        keyColumn,
-                        numberColumn,
-                        new CounterColumns(seriesColumn, dateColumn, codeColumn));
-        read(file);
+    }
+
+    private int load(DocumentTable file) throws IOException {
         String password = passwords.get("Password: ", streams, environment);
         try (Connection cluster = connection.connect(password, environment)) {
-            QualifiedName name = name(cluster);
+            QualifiedName name =
+                    DatabaseOptions.sequence(sequence, cluster.getSchema(), "--sequence");
             SequenceDefinition definition = Definitions.of(cluster, name);
             if (definition == null) {
-                throw usage(
+                throw DatabaseOptions.usage(
                         "there is no sequence " + name.toSql() + "; restore or create it first");
             }
             Reconciler reconciler = new Reconciler(cluster, name, definition);
             file.warnings(definition.numbering()).forEach(streams.err()::println);
-            List<String> conflicts = reconciler.check(file.resolve(definition.numbering()));
+            List<Document> documents = new ArrayList<>();
+            file.resolve(definition.numbering(), documents::add);
+            List<String> conflicts = reconciler.check(documents);
             if (!conflicts.isEmpty()) {
                 conflicts.stream().limit(CONFLICTS_SHOWN_MAX).forEach(streams.err()::println);
                 throw new StartupException(
@@ -181,32 +139,5 @@ final class ReconcileCommand implements Callable<Integer> {
                                     + "); run the command again",
                     e);
         }
-    }
-
-    private void read(PairFile file) throws IOException {
-        if (from.toString().equals("-")) {
-            file.read(streams.in());
-            return;
-        } else if (!Files.isReadable(from) || Files.isDirectory(from)) {
-            throw usage("cannot read the file " + from + "; --from takes a CSV file");
-        }
-        try (BufferedReader in = TextFile.open(from, encoding)) {
-            file.read(in);
-        }
-    }
-
-    private QualifiedName name(Connection cluster) throws SQLException {
-        try {
-            QualifiedName name = Parser.sequenceName(sequence);
-            return name.schema() == null
-                    ? new QualifiedName(cluster.getSchema(), name.name())
-                    : name;
-        } catch (SqlException e) {
-            throw usage("bad value for --sequence: " + e.getMessage());
-        }
-    }
-
-    private static StartupException usage(String message) {
-        return new StartupException(StartupException.EXIT_USAGE, message);
     }
 }

@@ -1,6 +1,7 @@
 package io.nextval.server.cli;
 
 import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.recovery.Recovery;
 import io.nextval.server.cli.recovery.RecoveryReport;
 import io.nextval.server.cli.terminal.Streams;
@@ -8,6 +9,7 @@ import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.config.StartupException;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
@@ -33,7 +36,7 @@ import java.util.concurrent.Callable;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The directory was recovered or retired.",
-            "1:You did not confirm, and nothing was changed.",
+            "1:You did not confirm, or the documents have conflicts. Nothing was changed.",
             "2:Invalid arguments, or no terminal for the confirmation and no --yes.",
             "3:The directory is in use, is damaged, or needs no recovery."
         })
@@ -41,6 +44,7 @@ final class RecoverCommand implements Callable<Integer> {
     private static final String YES = "yes";
 
     private final Streams streams;
+    private final Map<String, String> environment;
 
     @Option(
             names = "--data",
@@ -53,7 +57,8 @@ final class RecoverCommand implements Callable<Integer> {
             names = "--margin",
             paramLabel = "N",
             description =
-                    "Number of values that each sequence skips, to cover those that were"
+                    "Number of values that each sequence without documents skips, to cover"
+                            + " those that were"
                             + " issued but are missing from the surviving logs. Default: 1000.")
     private long margin = 1_000;
 
@@ -75,7 +80,10 @@ final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
-    RecoverCommand(Streams streams) {
+    @Mixin private DocumentOptions documents = new DocumentOptions();
+
+    RecoverCommand(Streams streams, Map<String, String> environment) {
+        this.environment = environment;
         this.streams = streams;
     }
 
@@ -92,6 +100,7 @@ final class RecoverCommand implements Callable<Integer> {
                     "--retire and --with are separate steps; see docs/recovery.md");
         }
         requireDistinctDirectories();
+        DocumentSources sources = documents.sources(streams, environment);
         List<StoppedNode> retired = new ArrayList<>();
         try (StoppedNode node = StoppedNode.open(data)) {
             if (node.resumed()) {
@@ -103,7 +112,7 @@ final class RecoverCommand implements Callable<Integer> {
                 return retire(node);
             }
             with.forEach(copy -> retired.add(StoppedNode.open(copy)));
-            return recover(node, new Recovery(node, retired, margin));
+            return recover(node, new Recovery(node, retired, margin, sources));
         } finally {
             retired.forEach(StoppedNode::close);
         }

@@ -64,7 +64,9 @@ final class RootCommand implements Runnable {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("NEXTVAL_URL", "Cluster to connect to when the command line names none.");
         variables.put("NEXTVAL_PASSWORD", "Password for the cluster.");
-        variables.put("NEXTVAL_FROM_PASSWORD", "Password for the source database of import.");
+        variables.put(
+                "NEXTVAL_FROM_PASSWORD",
+                "Password for the source database of import, or for the database with the documents.");
         variables.put(
                 "NEXTVAL_HISTORY",
                 "History file of the SQL console. An empty value disables the file.");

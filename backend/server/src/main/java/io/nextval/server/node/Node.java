@@ -161,6 +161,7 @@ public final class Node implements AutoCloseable {
                                 listener::connections,
                                 tls::certificateEnds));
         http.addPage("/metrics", page::answer);
+        http.countClientsIn(meters.clients());
         opened(SequenceApi.serve(http, gateway));
         if (needsUsers()) {
             opened(new FirstSuperuser(config.security(), joined, announcement, this::fail));

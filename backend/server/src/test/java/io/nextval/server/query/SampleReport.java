@@ -10,6 +10,7 @@ import io.nextval.server.monitoring.clusterstatus.ClusterReport.NodeReport;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.monitoring.clusterstatus.Problem;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.monitoring.instruments.DurationHistogram;
 import io.nextval.server.state.view.KnownNode;
 
@@ -43,7 +44,13 @@ final class SampleReport {
                                     "node n3 is the preferred leader",
                                     "node n3 does not answer"),
                             new ActionStatus(
-                                    0, "n1", "groups", "add group 3", "3 groups are wanted", "")));
+                                    0, "n1", "groups", "add group 3", "3 groups are wanted", "")),
+                    List.of(
+                            new ClientActivity.Rate(
+                                    new ClientActivity.Client(
+                                            "jdbc", "billing", "a b\n%", "10.0.0.7"),
+                                    2,
+                                    1.5)));
 
     static final ClusterReport REPORT =
             new ClusterReport(

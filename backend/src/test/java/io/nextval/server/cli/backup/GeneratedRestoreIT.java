@@ -40,6 +40,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +157,59 @@ final class GeneratedRestoreIT {
                         target);
             }
             importTwice(dump.toString(), target, true);
+        }
+    }
+
+    /** The restore takes the dump's own margin back. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3, Long.MAX_VALUE / 2})
+    void restoresTheExactPositions(long marginOfDump) throws Exception {
+        String file = dump(marginOfDump).toString();
+        try (LocalNode target = LocalNode.start(own)) {
+            for (int i = 0; i < 2; i++) {
+                Run.of("restore", target.url(), "--from", file, "--margin=0").done();
+                assertRestored(target, true);
+            }
+            assertNextNumbers(target, name -> true);
+        }
+    }
+
+    /** Each sequence's own accounts are its documents, so nothing may change. */
+    @Test
+    void auditsAndRestoresWithDocuments() throws Exception {
+        List<String> options = new ArrayList<>();
+        for (String name :
+                Sql.rows(source.url(), "SELECT DISTINCT sequence_name FROM nextval.numbers")) {
+            String sequence = Identifier.quoteIfNeeded(name);
+            String query =
+                    "SELECT series, coalesce(on_date, period_start) AS on_date, number, key, state FROM nextval.numbers WHERE state <> 'skipped' AND sequence_name = '"
+                            + name.replace("'", "''")
+                            + "'";
+            Run.of(
+                            "audit",
+                            source.url(),
+                            "--sequence",
+                            sequence,
+                            "--documents",
+                            source.url(),
+                            "--query",
+                            query,
+                            "--open-minutes=" + Integer.MAX_VALUE)
+                    .done();
+            options.addAll(
+                    List.of(
+                            "--documents=" + sequence + "=" + source.url(),
+                            "--query=" + sequence + "=" + query));
+        }
+        assertThat(options).isNotEmpty();
+        try (LocalNode target = LocalNode.start(own)) {
+            options.addAll(
+                    0,
+                    List.of("restore", target.url(), "--from", dump(3).toString(), "--margin=0"));
+            Run.of(options.toArray(String[]::new)).done();
+            assertSame(target, "* FROM nextval.numbers");
+            assertNoKeyGetsAnotherNumber(target, false);
+            assertNextNumbers(target, name -> true);
         }
     }
 

@@ -72,11 +72,14 @@ final class AccountsLoad implements Load {
                 key == null ? session.next("invoices", 1) : session.numberFor("invoices", key);
         boolean cancelled = session.random().nextInt(5) == 0;
         ended.put(number, (cancelled ? "void " : "settled ") + key);
+        boolean byKey = key != null && session.random().nextBoolean();
         String sql =
-                cancelled
-                        ? "SELECT void('invoices', ?, 'cancelled')"
-                        : "SELECT settle('invoices', ?)";
-        assertThat(session.one(sql, number)).as("numbers ended by %s of %d", sql, number).isOne();
+                (cancelled ? "SELECT void('invoices', " : "SELECT settle('invoices', ")
+                        + (byKey ? "key => ?" : "?")
+                        + (cancelled ? ", reason => 'cancelled')" : ")");
+        assertThat(session.one(sql, byKey ? key : number))
+                .as("numbers ended by %s of %d", sql, number)
+                .isOne();
     }
 
     /** Moves a second sequence forward past a number with a key, which keeps that number. */

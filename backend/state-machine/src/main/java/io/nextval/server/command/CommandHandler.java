@@ -42,6 +42,8 @@ public interface CommandHandler<R> {
 
     R apply(EndNumbersCommand command);
 
+    R apply(EndDocumentsCommand command);
+
     R apply(ExpectHostCommand command);
 
     R apply(FinishTaskCommand command);

@@ -17,6 +17,9 @@ public final class CommandLimits {
     /** Numbers that one command settles or makes void. */
     public static final int ENDED_NUMBERS_MAX = 1000;
 
+    /** UTF-8 bytes of the keys, codes and series in such a command. */
+    public static final int DOCUMENTS_BYTES_MAX = 65_536;
+
     /** UTF-8 bytes of a key. */
     public static final int KEY_BYTES_MAX = 1024;
 

@@ -37,6 +37,7 @@ public enum CommandTag {
     COUNTER_KEY(25, CounterKeyCommand::read),
     ALTER_COUNTERS(26, AlterCountersCommand::read),
     ADVANCE_COUNTERS(27, AdvanceCountersCommand::read),
+    END_DOCUMENTS(28, EndDocumentsCommand::read),
     ADOPT_SLOTS(32, AdoptSlotsCommand::read),
     BARRIER(33, BarrierCommand::read),
     PREPARE_TASK(34, PrepareTaskCommand::read),

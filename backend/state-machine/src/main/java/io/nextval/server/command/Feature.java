@@ -29,7 +29,10 @@ public enum Feature {
     /** Log entries with the wall-clock time, and the commands of snapshot versions 9 and 10. */
     STAMPS(ClusterVersion.V0_2),
 
-    /** {@link CheckSequencesCommand} with snapshot version 11, and the option LOADING. */
+    /**
+     * {@link CheckSequencesCommand} with snapshot version 11, the option LOADING, and {@link
+     * EndDocumentsCommand}.
+     */
     INVARIANTS(ClusterVersion.V0_3);
 
     private final int version;

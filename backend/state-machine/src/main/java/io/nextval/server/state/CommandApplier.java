@@ -29,6 +29,7 @@ import io.nextval.server.command.CreateUserCommand;
 import io.nextval.server.command.DecideTaskCommand;
 import io.nextval.server.command.DropSequenceCommand;
 import io.nextval.server.command.DropUserCommand;
+import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ExpectHostCommand;
 import io.nextval.server.command.Feature;
@@ -296,6 +297,11 @@ final class CommandApplier implements CommandHandler<Answer> {
     @Override
     public Answer apply(EndNumbersCommand command) {
         return accounts.end(command, choice, caller);
+    }
+
+    @Override
+    public Answer apply(EndDocumentsCommand command) {
+        return accounts.end(command, caller, now);
     }
 
     @Override

@@ -54,6 +54,19 @@ final class SampleCommands {
         all.addAll(counters());
         all.add(new CheckSequencesCommand());
         all.add(new SetClusterVersionCommand(ClusterVersion.CURRENT));
+        for (EndDocumentsCommand.By by : EndDocumentsCommand.By.values()) {
+            all.add(
+                    new EndDocumentsCommand(
+                            ticket,
+                            "public",
+                            "bills",
+                            by,
+                            List.of(
+                                    new EndDocumentsCommand.Document(CounterChoice.NONE, "1"),
+                                    new EndDocumentsCommand.Document(
+                                            new CounterChoice("ü", Days.MIN), "-2")),
+                            by == EndDocumentsCommand.By.CODE ? "cancelled" : null));
+        }
         all.add(
                 new AlterSequenceCommand(
                         ticket,

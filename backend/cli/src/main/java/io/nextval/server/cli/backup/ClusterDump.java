@@ -57,6 +57,9 @@ public final class ClusterDump {
     /** The sequences whose load ends with the dump, after their keys, accounts and counters. */
     private final List<QualifiedName> endLast = new ArrayList<>();
 
+    /** The lines of {@link DumpPositions}. */
+    private final StringBuilder exactPositions = new StringBuilder();
+
     private long sequences;
 
     /** The first few of some sequences, and how many there are. */
@@ -119,10 +122,13 @@ public final class ClusterDump {
                         + " steps further on"
                         + DumpMarks.CHECKED
                         + "\n"
+                        + "-- To restore it: nextval restore --from FILE\n"
                         + "-- Into an empty cluster: nextval sql -q -f FILE\n"
                         + "-- Into one in use:       nextval import --from FILE\n");
-        for (DumpPages.Item id : pages.all("cluster")) {
-            out.write(DumpMarks.CLUSTER + id.name() + "\n");
+        // Releases up to 0.2.0 report neither their id nor rates.
+        List<DumpPages.Item> ids = pages.all("cluster");
+        for (DumpPages.Item id : ids) {
+            out.write(DumpMarks.CLUSTER + id.name() + "\n" + DumpPositions.MARK + "\n");
         }
         writeAll(newUsers);
         writeAll(newSchemas);
@@ -147,6 +153,9 @@ public final class ClusterDump {
         }
         for (QualifiedName name : endLast) {
             alter(name, SequenceOptions.NONE.withLoading(false));
+        }
+        if (!ids.isEmpty()) {
+            out.write(DumpPositions.MARK + "\n" + exactPositions);
         }
         RenamedException.check(cluster, start);
         String checksum = out.checksum();
@@ -182,6 +191,7 @@ public final class ClusterDump {
                 }
             }
             counters.writeKeys(out);
+            exactPositions.append(counters.exactPositions());
         }
     }
 
@@ -220,6 +230,18 @@ public final class ClusterDump {
                     e);
         }
         sequences++;
+        boolean derivable =
+                !definition.cycle()
+                        && !Position.of(definition, sequence.lastValue(), sequence.called(), margin)
+                                .ended();
+        if (!derivable || !sequence.rate().equals(DumpPositions.Rate.NONE)) {
+            exactPositions.append(
+                    DumpPositions.line(
+                            create.name(),
+                            sequence.lastValue(),
+                            sequence.called(),
+                            sequence.rate()));
+        }
         boolean counters = definition.numbering().hasCounters();
         boolean records = counters || definition.accounts() || sequence.mayHaveKeys();
         if (counters) {

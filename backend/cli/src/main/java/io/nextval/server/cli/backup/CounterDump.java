@@ -39,6 +39,7 @@ public final class CounterDump implements Closeable {
     private final Connection cluster;
     private final long margin;
     private final String reason;
+    private final StringBuilder exactPositions = new StringBuilder();
     private @Nullable Path keysFile;
     private @Nullable Writer keys;
 
@@ -123,7 +124,10 @@ public final class CounterDump implements Closeable {
                     CounterPositions.skip(definition, now, open ? margin : 0);
             positions.add(then);
             Long next = CounterPositions.next(definition, now);
-            cut |= next != null && CounterPositions.next(definition, then) == null;
+            if (next != null && CounterPositions.next(definition, then) == null) {
+                cut = true;
+                exactPositions.append(DumpPositions.line(name, now));
+            }
             if (definition.accounts() && open && next != null && !counter.moreAccounts()) {
                 counter.accounts().add(AccountEntry.margin(next, reason));
             }
@@ -138,6 +142,11 @@ public final class CounterDump implements Closeable {
             }
         }
         return cut;
+    }
+
+    /** The lines of {@link DumpPositions} for the counters that the margin has exhausted. */
+    String exactPositions() {
+        return exactPositions.toString();
     }
 
     /** Writes the keys that were held; after all sequences. */

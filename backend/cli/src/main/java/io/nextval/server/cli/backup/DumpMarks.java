@@ -33,7 +33,7 @@ public final class DumpMarks {
     static final String CHECKSUM = "; SHA-256 ";
 
     /** Begins the comment that has the id of the dumped cluster. */
-    static final String CLUSTER = "-- Cluster: ";
+    public static final String CLUSTER = "-- Cluster: ";
 
     /** What every restore and recovery tells the operator. */
     public static final String LOST_KEYS =

@@ -47,14 +47,21 @@ public final class DumpPages {
             long lastValue,
             boolean called,
             boolean mayHaveKeys,
-            boolean damaged) {}
+            boolean damaged,
+            DumpPositions.Rate rate) {}
 
-    interface RowReader<T> {
+    /** Reads the current row. */
+    public interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
     }
 
     public DumpPages(Connection cluster) {
         this.cluster = cluster;
+    }
+
+    /** How many rows a full page has. */
+    public int rowsMax() {
+        return rowsMax;
     }
 
     /** Those that come first behind a name; none at the end. */
@@ -86,7 +93,11 @@ public final class DumpPages {
                 row.getLong(5),
                 row.getBoolean(6),
                 old || row.getBoolean("has_keys"),
-                !old && row.getBoolean("damaged"));
+                !old && row.getBoolean("damaged"),
+                old
+                        ? DumpPositions.Rate.NONE
+                        : new DumpPositions.Rate(
+                                row.getLong("drawn_last_hour"), row.getLong("drawn_last_day")));
     }
 
     private static Item item(ResultSet row) throws SQLException {
@@ -94,7 +105,7 @@ public final class DumpPages {
     }
 
     /** The rows of a query whose last parameter is a LIMIT. */
-    <T> List<T> page(String sql, RowReader<T> reader, Object... after) throws SQLException {
+    public <T> List<T> page(String sql, RowReader<T> reader, Object... after) throws SQLException {
         while (true) {
             try (PreparedStatement query = cluster.prepareStatement(sql)) {
                 for (int i = 0; i < after.length; i++) {

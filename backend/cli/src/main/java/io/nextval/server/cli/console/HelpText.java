@@ -198,6 +198,8 @@ final class HelpText {
                 For sequences WITH ACCOUNTS:
                 SELECT settle('name', n, …)
                 SELECT void('name', n, …, 'reason')
+                SELECT settle('name', { key | code } => 'text')
+                SELECT void('name', { key | code } => 'text', reason => 'text')
                 SELECT settled('name')
                 SELECT forget('name', n)
                 SELECT … FROM nextval.numbers [WHERE …]

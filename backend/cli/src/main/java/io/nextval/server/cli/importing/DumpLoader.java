@@ -147,7 +147,8 @@ public final class DumpLoader implements AutoCloseable {
         settle(0);
     }
 
-    static Statement parse(String sql, StatementReader statements) throws IOException {
+    /** Parses a statement of a dump; the error names its line. */
+    public static Statement parse(String sql, StatementReader statements) throws IOException {
         try {
             return Parser.parseStored(sql);
         } catch (SqlException e) {

@@ -1,6 +1,6 @@
 package io.nextval.server.cli.importing;
 
-import io.nextval.server.cli.console.result.CsvText;
+import io.nextval.server.text.CsvText;
 
 import org.jspecify.annotations.Nullable;
 

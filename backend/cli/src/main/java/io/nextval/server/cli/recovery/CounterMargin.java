@@ -142,6 +142,11 @@ final class CounterMargin {
         return skip;
     }
 
+    /** Notes that the documents have made a skip unnecessary. */
+    void endSkip() {
+        skip = 0;
+    }
+
     /** What was done, for the operator. */
     String remark() {
         boolean newOnesEnd = Position.of(definition, definition.start(), false, skip).ended();

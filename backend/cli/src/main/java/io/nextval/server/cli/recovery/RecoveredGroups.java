@@ -1,5 +1,9 @@
 package io.nextval.server.cli.recovery;
 
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.server.cli.backup.Position;
+import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.command.CheckSequencesCommand;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.state.Answer;
@@ -8,9 +12,13 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.sequences.OfflineTransfers;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.QualifiedName;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +40,7 @@ final class RecoveredGroups {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Set<String> schemas;
+    private final DocumentSources documents;
 
     /**
      * @param newest the newest replay of each group that some survivor has, the catalog first
@@ -45,7 +54,9 @@ final class RecoveredGroups {
             List<GroupState> older,
             TransferHistory history,
             NodeRecord survivor,
-            long margin) {
+            long margin,
+            DocumentSources documents) {
+        this.documents = documents;
         Replay catalog = newest.get(0);
         history.addCatalog(catalog);
         for (Replay replay : newest) {
@@ -70,6 +81,7 @@ final class RecoveredGroups {
         reconciler.skipIds();
         this.schemas = reconciler.createSchemas();
         advance(margin);
+        followDocuments();
     }
 
     private void reconcileTransfers(
@@ -116,7 +128,7 @@ final class RecoveredGroups {
                             positions
                                     .getOrDefault(now.fullName(), none)
                                     .of(now, group.state().group()),
-                            margin);
+                            marginOf(now, margin));
                 }
             }
             group.stampNow();
@@ -132,7 +144,7 @@ final class RecoveredGroups {
                                         .getOrDefault(name, none)
                                         .of(list.sequence(), group.state().group())
                                         .counters());
-                move.apply(group, margin, REASON);
+                move.apply(group, marginOf(list.sequence(), margin), REASON);
                 counterMoves.add(move);
             }
             reportDamage(group, sequences);
@@ -153,6 +165,50 @@ final class RecoveredGroups {
             throw new IllegalStateException(move.name() + " cannot be advanced: " + answer);
         }
         moves.add(move);
+    }
+
+    private long marginOf(SequenceInfo sequence, long margin) {
+        return documents.has(RecoveredDocuments.nameOf(sequence)) ? 0 : margin;
+    }
+
+    private void followDocuments() {
+        Set<QualifiedName> found = new HashSet<>();
+        for (OfflineGroup group : groups.subList(1, groups.size())) {
+            for (QualifiedName name : documents.bySequence().keySet()) {
+                SequenceInfo sequence =
+                        group.state().sequenceInfo(requireNonNull(name.schema()), name.name());
+                if (sequence != null) {
+                    found.add(name);
+                    followDocuments(group, sequence);
+                }
+            }
+        }
+        documents.requireKnown(found::contains, "the recovered state");
+    }
+
+    private void followDocuments(OfflineGroup group, SequenceInfo sequence) {
+        try {
+            notes.addAll(new RecoveredDocuments(group, sequence).apply(documents));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        SequenceInfo now = requireNonNull(group.state().sequenceInfo(sequence.id()));
+        String name = sequence.fullName().qualified();
+        moves.replaceAll(
+                move ->
+                        move.name().equals(name)
+                                ? new RecoveryMargin(
+                                        move.from(),
+                                        move.movedBack(),
+                                        Position.of(
+                                                now.definition(),
+                                                now.lastValue(),
+                                                now.isCalled(),
+                                                0))
+                                : move);
+        counterMoves.stream()
+                .filter(move -> move.name().equals(name))
+                .forEach(CounterMargin::endSkip);
     }
 
     /** The margin repairs a damaged sequence, unless that would delete accounts. */

@@ -1,5 +1,6 @@
 package io.nextval.server.cli.recovery;
 
+import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cluster.directory.StoppedNode;
 import io.nextval.server.command.NodeRecord;
 import io.nextval.server.config.HostPort;
@@ -44,6 +45,12 @@ public final class Recovery {
      *     none has the state of some slot
      */
     public Recovery(StoppedNode node, List<StoppedNode> retired, long margin) {
+        this(node, retired, margin, DocumentSources.NONE);
+    }
+
+    /** The same, but the sequences with documents continue directly after those. */
+    public Recovery(
+            StoppedNode node, List<StoppedNode> retired, long margin, DocumentSources documents) {
         this.node = node;
         retired.forEach(this::addSurvivor);
         List<Replay> replays = new ArrayList<>();
@@ -64,7 +71,7 @@ public final class Recovery {
                         address.host(),
                         0,
                         "");
-        this.groups = new RecoveredGroups(replays, older, history, survivor, margin);
+        this.groups = new RecoveredGroups(replays, older, history, survivor, margin, documents);
     }
 
     /** A survivor that could start again could form a quorum, and issue the same numbers. */

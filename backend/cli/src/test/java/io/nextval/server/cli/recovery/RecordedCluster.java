@@ -2,6 +2,7 @@ package io.nextval.server.cli.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.AdoptSlotsCommand;
 import io.nextval.server.command.AssignSlotsCommand;
@@ -299,6 +300,7 @@ final class RecordedCluster implements TransferProtocol.Groups<RuntimeException>
             replays.add(Replay.of(log, group, history));
         }
         NodeRecord survivor = new NodeRecord("n1", new UUID(2, 2), "db1:7651", "db1", 0, "");
-        return new RecoveredGroups(replays, List.of(older), history, survivor, MARGIN);
+        return new RecoveredGroups(
+                replays, List.of(older), history, survivor, MARGIN, DocumentSources.NONE);
     }
 }

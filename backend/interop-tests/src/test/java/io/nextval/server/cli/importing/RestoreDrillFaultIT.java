@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
-import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,19 +20,15 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 
 /**
- * The restore of the manual, with invoices in PostgreSQL: the cluster is destroyed after more
- * invoices were written than its backup has.
+ * A restore with a margin and {@code reconcile}, with invoices in PostgreSQL: the cluster is
+ * destroyed after more invoices were written than its backup has.
  */
 @Timeout(300)
 final class RestoreDrillFaultIT {
-    private static final Path MANUAL =
-            Path.of(System.getProperty("basedir", ""), "../../docs/keys.md");
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
@@ -99,20 +94,21 @@ final class RestoreDrillFaultIT {
             }
             assertThat(Sql.number(shop, "SELECT max(number) FROM invoices")).isEqualTo(152);
 
-            assertThat(report(url, 0))
-                    .containsExactly(
-                            "first_number,last_number,settled,void,open,skipped",
-                            "1,152,80,1,0,71");
-            assertThat(report(url, 1))
+            assertThat(
+                            run("audit", url, "--sequence=invoices", "--format=csv")
+                                    .out()
+                                    .lines()
+                                    .skip(1))
                     .satisfiesExactly(
-                            header -> assertThat(header).contains("reason,ended_by,ended_at"),
-                            row -> assertThat(row).matches("40,40,1,void,\"?'=1\\+1.*"),
+                            row -> assertThat(row).startsWith("summary,,,,,1,152,,80,1,0,71,"),
+                            row -> assertThat(row).matches("number,,,,,40,.*,void,.*'=1\\+1,"),
                             row ->
                                     assertThat(row)
-                                            .startsWith("62,62,1,skipped,margin of a restore"),
+                                            .matches("number,,,,,62,62,1,.*margin of a restore.*"),
                             row ->
                                     assertThat(row)
-                                            .startsWith("72,141,70,skipped,margin of a restore"));
+                                            .matches(
+                                                    "number,,,,,72,141,70,.*margin of a restore.*"));
         }
     }
 
@@ -145,18 +141,6 @@ final class RestoreDrillFaultIT {
             }
             Sql.run(cluster, "SELECT settle('invoices', " + number + ")");
         }
-    }
-
-    /** The CSV lines that a query of the manual's report gives for the days around today. */
-    private static List<String> report(String url, int query) throws IOException {
-        String section = Files.readString(MANUAL).split("## The auditor's report", -1)[1];
-        LocalDate today = LocalDate.now(ZoneOffset.UTC);
-        String sql =
-                section.split("```sql", -1)[query + 1]
-                        .split("```", -1)[0]
-                        .replaceAll(">= '2026-01-01'", ">= '" + today.minusDays(1) + "'")
-                        .replaceAll("< '2027-01-01'", "< '" + today.plusDays(2) + "'");
-        return run("sql", url, "-q", "--format=csv", "-c", sql).out().lines().toList();
     }
 
     private static ImportRun run(String... args) {

@@ -3,6 +3,7 @@ package io.nextval.server.consensus.raft;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.NotableSequences;
+import io.nextval.server.state.view.OpenNumbers;
 import io.nextval.server.state.view.SequenceList;
 
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,6 @@ final class NotableSequenceScanner {
         SequenceList sequences = replica.lastKnown(GroupState::sequenceList);
         FurthestCounters counters = new FurthestCounters(sequences);
         sequences.forEach(replica.logTimeMillis(), info -> search.offer(counters.positioned(info)));
-        return search.found();
+        return search.found(OpenNumbers.of(sequences));
     }
 }

@@ -7,6 +7,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.listener.Admission;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.sql.SqlState;
 import io.nextval.wire.Envelope;
 import io.nextval.wire.Failure;
@@ -71,6 +72,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
     private @Nullable Outbox outbox;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Future<?> handshakeDeadline;
+    private ClientActivity.@Nullable Counts activity;
     private boolean closing;
 
     ClientConnection(
@@ -123,6 +125,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         closing = true;
         handshake.abandon();
         cancelHandshakeDeadline();
+        if (activity != null) {
+            activity.disconnect();
+        }
         long delayNanos = handshake.nanosUntilRejection(System.nanoTime());
         if (delayNanos > 0) {
             var unused =
@@ -185,6 +190,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         } else if (frame instanceof Ping) {
             call.reply(envelope.requestId(), new Pong());
         } else {
+            Objects.requireNonNull(activity).call();
             handler.handle(frame, envelope.requestId(), call);
         }
         return true;
@@ -207,6 +213,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<Envelope>
         }
         cancelHandshakeDeadline();
         place.loggedIn();
+        activity =
+                shared.meters()
+                        .clients()
+                        .connect(
+                                handshake.isGateway() ? ClientActivity.GATEWAY : "jdbc",
+                                client.user(),
+                                client.applicationName(),
+                                client.address());
         outbox = new Outbox(context().channel(), client, shared);
         send(
                 requestId,

@@ -34,6 +34,8 @@ final class Handshake {
     /** Null until the Hello has been accepted. */
     private @Nullable LoginFlow login;
 
+    private boolean gateway;
+
     /** The connection's side of a handshake. */
     interface Exit {
         /** Sends a login frame. */
@@ -87,6 +89,7 @@ final class Handshake {
                             + "; use a driver of a matching version");
             return;
         }
+        gateway = hello.properties().containsKey("gateway");
         int version = Math.min(hello.versionMax(), WireLimits.VERSION_MAX);
         LoginFlow.Client client =
                 new LoginFlow.Client(
@@ -168,5 +171,10 @@ final class Handshake {
         public void reject(String sqlState, String message) {
             exit.goodbye(sqlState, message);
         }
+    }
+
+    /** Whether the client says that it is the gateway of a node. */
+    boolean isGateway() {
+        return gateway;
     }
 }

@@ -98,6 +98,7 @@ public final class Gateway implements AutoCloseable {
                         CONNECT_MILLIS,
                         LOGIN_MILLIS,
                         ANSWER_MILLIS,
+                        true,
                         true);
         try {
             Clients.Lease lease =

@@ -1,9 +1,12 @@
 package io.nextval.server.endpoint.http;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.nextval.server.endpoint.listener.ClientAddresses;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ final class ApiDispatcher {
     private static final String PREFIX = "/v1/";
 
     private final HttpAuthorizer authorizer;
+    private volatile ClientActivity clients = new ClientActivity();
     private volatile @Nullable HttpHandler api;
 
     ApiDispatcher(HttpAuthorizer authorizer) {
@@ -29,6 +33,10 @@ final class ApiDispatcher {
     /** Returns true for an API request, false for a page or health check. */
     static boolean isApiRequest(HttpRequest request) {
         return request.uri().startsWith(PREFIX);
+    }
+
+    void countClientsIn(ClientActivity activity) {
+        clients = activity;
     }
 
     /** Sets the API's handler. Thread-safe. */
@@ -68,15 +76,22 @@ final class ApiDispatcher {
         return authorizer.authorizeApi(
                 channel,
                 request,
-                client ->
-                        handler.handle(
-                                new AuthorizedRequest(
-                                        request.method().name(),
-                                        path,
-                                        parameters,
-                                        client.user(),
-                                        client.password(),
-                                        request.headers())));
+                client -> {
+                    clients.of(
+                                    "http",
+                                    client.user().userName(),
+                                    request.headers().get(HttpHeaderNames.USER_AGENT, ""),
+                                    ClientAddresses.connection(channel).address())
+                            .call();
+                    return handler.handle(
+                            new AuthorizedRequest(
+                                    request.method().name(),
+                                    path,
+                                    parameters,
+                                    client.user(),
+                                    client.password(),
+                                    request.headers()));
+                });
     }
 
     private static boolean isForm(HttpRequest request) {

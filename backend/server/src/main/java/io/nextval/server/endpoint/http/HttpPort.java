@@ -16,6 +16,7 @@ import io.nextval.server.config.HostPort;
 import io.nextval.server.config.SecurityConfig;
 import io.nextval.server.config.ServerLimits;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.security.auth.Authenticator;
 import io.nextval.server.security.auth.SessionUser;
 import io.nextval.server.security.tls.ServerTls;
@@ -195,5 +196,10 @@ public final class HttpPort implements AutoCloseable {
     private void stop() {
         authorizer.close();
         loop.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);
+    }
+
+    /** Counts the API requests for {@code nextval.clients}. */
+    public void countClientsIn(ClientActivity activity) {
+        apiDispatcher.countClientsIn(activity);
     }
 }

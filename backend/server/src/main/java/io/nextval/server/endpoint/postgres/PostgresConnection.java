@@ -1,5 +1,7 @@
 package io.nextval.server.endpoint.postgres;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -13,6 +15,7 @@ import io.nextval.server.config.ServerLimits;
 import io.nextval.server.endpoint.binary.ClientInfo;
 import io.nextval.server.endpoint.gateway.GatewayUser;
 import io.nextval.server.endpoint.listener.Admission;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.security.auth.LoginConnection;
 import io.nextval.sql.SqlState;
 
@@ -45,6 +48,7 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
     private @Nullable ChannelHandlerContext context;
     private @Nullable Future<?> loginDeadline;
     private @Nullable Conversation conversation;
+    private ClientActivity.@Nullable Counts activity;
     private int number;
     private boolean closing;
 
@@ -83,6 +87,10 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         Conversation talk = conversation;
         String refusal = place.refusal();
         if (talk != null) {
+            if (message instanceof FrontendMessage.Query
+                    || message instanceof FrontendMessage.Execute) {
+                requireNonNull(activity).call();
+            }
             talk.receive(message);
         } else if (refusal != null && message instanceof FrontendMessage.StartupMessage) {
             refuse(SqlState.TOO_MANY_CONNECTIONS, refusal);
@@ -164,6 +172,14 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         number = shared.running().add(talk, secret);
         decoder.loggedIn();
         conversation = talk;
+        activity =
+                shared.meters()
+                        .clients()
+                        .connect(
+                                "postgres",
+                                client.user(),
+                                client.applicationName(),
+                                client.address());
         sendAuthenticationOk();
         talk.begin(number, secret);
     }
@@ -255,6 +271,7 @@ final class PostgresConnection extends SimpleChannelInboundHandler<FrontendMessa
         Conversation talk = conversation;
         if (talk != null) {
             shared.running().remove(number);
+            requireNonNull(activity).disconnect();
             talk.end();
         }
         long delayNanos = startupHandshake.nanosUntilRejection(System.nanoTime());

@@ -7,6 +7,8 @@ import io.nextval.server.command.AdvanceCommand;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.CommandFormatException;
 import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.EndDocumentsCommand;
+import io.nextval.server.command.EndDocumentsCommand.By;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.OnCounterCommand;
@@ -23,12 +25,14 @@ import io.nextval.server.state.Slots;
 import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.CounterArguments;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AccountCall;
 import io.nextval.sql.statement.AccountCall.Function;
 import io.nextval.sql.statement.Expression;
+import io.nextval.sql.statement.NamedArgument;
 import io.nextval.sql.statement.SequenceReference;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
@@ -151,13 +155,13 @@ final class AccountStatements {
         Command.Ticketed command;
         try {
             command = command(call, ticket, sequence, parameters);
-            if (!call.named().isEmpty()) {
+            if (!call.named().isEmpty() && !call.namesDocuments()) {
                 command = new OnCounterCommand(choice, false, command);
             }
         } catch (CommandFormatException e) {
             throw CommandPlanner.tooLarge(e);
         }
-        int asked = call.numbers().size();
+        int asked = call.size();
         return new StatementRouter.Shown(
                 new StatementRouter.Proposed(
                         request.group(),
@@ -190,16 +194,55 @@ final class AccountStatements {
                     0);
         }
         if (call.function() == Function.ADVANCE) {
-            String why = reason == null ? "advance" : value(reason, parameters).toString();
             return new AdvanceCommand(
-                    ticket, sequence.schema(), sequence.name(), numbers.get(0), why);
+                    ticket,
+                    sequence.schema(),
+                    sequence.name(),
+                    numbers.get(0),
+                    reason == null ? "advance" : value(reason, parameters).toString());
         }
-        return new EndNumbersCommand(
-                ticket,
-                sequence.schema(),
-                sequence.name(),
-                numbers,
-                reason == null ? null : value(reason, parameters).toString());
+        String why = reason == null ? null : value(reason, parameters).toString();
+        return call.namesDocuments()
+                ? documents(call, ticket, sequence, numbers, why, parameters)
+                : new EndNumbersCommand(ticket, sequence.schema(), sequence.name(), numbers, why);
+    }
+
+    private static EndDocumentsCommand documents(
+            AccountCall call,
+            Ticket ticket,
+            SequenceName sequence,
+            List<Long> numbers,
+            @Nullable String reason,
+            List<@Nullable Object> parameters)
+            throws SqlException {
+        By by =
+                !numbers.isEmpty()
+                        ? By.NUMBER
+                        : NamedArgument.find(call.named(), NamedArgument.Name.KEY) != null
+                                ? By.KEY
+                                : By.CODE;
+        List<EndDocumentsCommand.Document> documents = new ArrayList<>();
+        for (List<NamedArgument> named : call.namedByDocument()) {
+            String text =
+                    switch (by) {
+                        case KEY -> CounterArguments.key(named, parameters);
+                        case CODE -> CounterArguments.code(named, parameters);
+                        case NUMBER -> numbers.get(documents.size()).toString();
+                    };
+            if (text == null || text.isEmpty()) {
+                throw new SqlException(
+                        SqlState.INVALID_PARAMETER_VALUE,
+                        by == By.KEY ? "the key is empty" : "the code is empty",
+                        "Nothing was done.",
+                        "",
+                        0);
+            }
+            documents.add(
+                    new EndDocumentsCommand.Document(
+                            CounterStatements.choice(named, parameters), text));
+        }
+        return new EndDocumentsCommand(
+                ticket, sequence.schema(), sequence.name(), by, documents, reason);
     }
 
     static Object value(Expression expression, List<@Nullable Object> parameters)

@@ -55,7 +55,12 @@ public record CountedAnswer(String label, Function function, int asked) {
         if (frame instanceof Granted granted) {
             return result(granted.first());
         }
-        return frame instanceof Result done ? result(label, null, done.notices()) : frame;
+        return frame instanceof Result done
+                ? result(
+                        label,
+                        done.rows().isEmpty() ? null : (Long) done.rows().get(0).get(0),
+                        done.notices())
+                : frame;
     }
 
     private Result result(long count) {

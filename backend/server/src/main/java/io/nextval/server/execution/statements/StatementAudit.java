@@ -36,16 +36,21 @@ import io.nextval.wire.Retry;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Writes a command to the audit log once its outcome is known, before the client is answered, and
- * adds notices to the answer. It holds names only, never SQL text or a password. Immutable.
+ * adds notices to the answer. It holds names and the options of a sequence, never a password, a key
+ * or an account. Immutable.
  *
  * @param object the action and its object
+ * @param change what an ALTER SEQUENCE sets, unless the object says it. Only the audit log has it,
+ *     because every user sees the events
  * @param notices are added to the answer
  */
-record StatementAudit(AuditLog.Event event, String object, ClientInfo client, List<Notice> notices)
+record StatementAudit(
+        AuditLog.Event event, String object, String change, ClientInfo client, List<Notice> notices)
         implements OutcomeListener {
 
     static StatementAudit of(Statement statement, String sessionSchema, ClientInfo client) {
@@ -58,7 +63,32 @@ record StatementAudit(AuditLog.Event event, String object, ClientInfo client, Li
                                 ? AuditLog.Event.USER
                                 : AuditLog.Event.DDL;
         return new StatementAudit(
-                event, object(statement, sessionSchema), client, UserStatements.notices(statement));
+                event,
+                object(statement, sessionSchema),
+                change(statement),
+                client,
+                UserStatements.notices(statement));
+    }
+
+    private static String change(Statement statement) {
+        if (statement instanceof ForDatabase of) {
+            return change(of.statement());
+        }
+        QualifiedName name =
+                statement instanceof AlterSequence alter
+                        ? alter.name()
+                        : statement instanceof AlterSequenceQuota quota
+                                ? quota.name()
+                                : statement instanceof AdvanceCounters advance
+                                        ? advance.name()
+                                        : null;
+        return name == null
+                ? ""
+                : statement
+                        .toSql()
+                        .replaceFirst(
+                                "^ALTER SEQUENCE (IF EXISTS )?" + Pattern.quote(name.toSql()) + " ",
+                                "");
     }
 
     private static String object(Statement statement, String schema) {
@@ -194,7 +224,11 @@ record StatementAudit(AuditLog.Event event, String object, ClientInfo client, Li
 
     private void write(String outcome, Events events) {
         String user = client.sessionUser().loggedIn() ? client.user() : "";
-        AuditLog.write(event, user, client.address(), object, outcome);
+        if (change.isEmpty()) {
+            AuditLog.write(event, user, client.address(), object, outcome);
+        } else {
+            AuditLog.alter(user, client.address(), object, outcome, change);
+        }
         if (event == AuditLog.Event.DDL && outcome.equals(AuditLog.OK)) {
             events.statement(object, user);
         }

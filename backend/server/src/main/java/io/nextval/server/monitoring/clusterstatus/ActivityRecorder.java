@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.clusterstatus;
 
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.monitoring.instruments.GroupMeters;
 import io.nextval.server.monitoring.instruments.Meters;
 import io.nextval.server.monitoring.instruments.Sample;
@@ -65,6 +66,7 @@ final class ActivityRecorder implements AutoCloseable {
     }
 
     private void sample() {
+        meters.clients().sample();
         try {
             Map<Integer, Long> numbers = new HashMap<>();
             for (GroupMeters group : meters.groups()) {
@@ -122,6 +124,10 @@ final class ActivityRecorder implements AutoCloseable {
         return numbers == 0 && calls == 0
                 ? ActivitySecond.IDLE
                 : new ActivitySecond(numbers, durations);
+    }
+
+    List<ClientActivity.Rate> clients() {
+        return meters.clients().rates();
     }
 
     /** Returns the current rate at which this node issues the group's numbers. */

@@ -2,10 +2,12 @@ package io.nextval.server.monitoring.clusterstatus;
 
 import io.nextval.server.cluster.MoveProgress;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.state.view.KnownNode;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -49,6 +51,27 @@ public record ClusterReport(
                 .flatMap(node -> node.actions().stream())
                 .sorted(Comparator.comparingInt(ActionStatus::group))
                 .toList();
+    }
+
+    /** A client of one node. */
+    public record NodeClient(String node, ClientActivity.Rate rate) {}
+
+    /**
+     * The clients of all nodes that have answered, the busiest first.
+     *
+     * @param user whose clients to return; null for those of all users
+     */
+    public List<NodeClient> clients(@Nullable String user) {
+        List<NodeClient> all = new ArrayList<>();
+        for (NodeReport node : nodes) {
+            NodeStatus status = node.nodeStatus();
+            (status == null ? List.<ClientActivity.Rate>of() : status.clients())
+                    .stream()
+                            .filter(rate -> user == null || rate.client().user().equals(user))
+                            .forEach(rate -> all.add(new NodeClient(node.id(), rate)));
+        }
+        all.sort(Comparator.comparingDouble(client -> -client.rate().callsPerSecond()));
+        return all;
     }
 
     /** The actions, with the leader zone and the spare groups. */

@@ -65,7 +65,8 @@ final class LocalStatusCollector {
                 view.consistency().findings(),
                 view.actions().stream()
                         .map(action -> ActionStatus.of(view.nodeId(), action))
-                        .toList());
+                        .toList(),
+                activityRecorder.clients());
     }
 
     private Membership membership(GroupReplica replica) {

@@ -1,6 +1,7 @@
 package io.nextval.server.monitoring.clusterstatus;
 
 import io.nextval.server.cluster.consistency.Finding;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 
 import java.util.List;
 
@@ -18,6 +19,7 @@ import java.util.List;
  * @param seconds its activity over the last few minutes, from the last complete second backward
  * @param findings the problems that its consistency check has found
  * @param actions the actions that its planner has found due or blocked; empty before 0.3.0
+ * @param clients its busiest clients; empty before 0.3.0
  */
 public record NodeStatus(
         String version,
@@ -30,13 +32,15 @@ public record NodeStatus(
         List<Membership> groups,
         List<ActivitySecond> seconds,
         List<Finding> findings,
-        List<ActionStatus> actions) {
+        List<ActionStatus> actions,
+        List<ClientActivity.Rate> clients) {
 
     public NodeStatus {
         groups = List.copyOf(groups);
         seconds = List.copyOf(seconds);
         findings = List.copyOf(findings);
         actions = List.copyOf(actions);
+        clients = List.copyOf(clients);
     }
 
     /**

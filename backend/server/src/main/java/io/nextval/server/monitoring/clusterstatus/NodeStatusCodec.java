@@ -3,6 +3,7 @@ package io.nextval.server.monitoring.clusterstatus;
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.monitoring.instruments.DurationHistogram;
 
 import java.io.IOException;
@@ -74,6 +75,18 @@ final class NodeStatusCodec {
                     encode(action.text()),
                     encode(action.reason()),
                     encode(action.obstacle()));
+        }
+        for (ClientActivity.Rate rate : node.clients()) {
+            ClientActivity.Client client = rate.client();
+            line(
+                    text,
+                    "client",
+                    client.protocol(),
+                    encode(client.user()),
+                    encode(client.application()),
+                    encode(client.host()),
+                    rate.connections(),
+                    rate.callsPerSecond());
         }
         int idle = 0;
         for (ActivitySecond second : node.seconds()) {
@@ -153,6 +166,7 @@ final class NodeStatusCodec {
         private final List<ActivitySecond> seconds = new ArrayList<>();
         private final List<Finding> findings = new ArrayList<>();
         private final List<ActionStatus> actions = new ArrayList<>();
+        private final List<ClientActivity.Rate> clients = new ArrayList<>();
 
         NodeStatus read(String text) {
             text.lines().forEach(line -> read(line.split(" ", -1)));
@@ -167,7 +181,8 @@ final class NodeStatusCodec {
                     groups,
                     seconds,
                     findings,
-                    actions);
+                    actions,
+                    clients);
         }
 
         private void read(String[] words) {
@@ -194,6 +209,7 @@ final class NodeStatusCodec {
                 case "follower" -> follower(words);
                 case "finding" -> finding(words);
                 case "action" -> actions.add(action(words));
+                case "client" -> clients.add(client(words));
                 case "second" -> add(second(words), 1);
                 case "idle" -> add(ActivitySecond.IDLE, Integer.parseInt(words[1]));
                 default -> {
@@ -219,6 +235,14 @@ final class NodeStatusCodec {
                     decode(words[4]),
                     decode(words[5]),
                     decode(words[6]));
+        }
+
+        private static ClientActivity.Rate client(String[] words) {
+            return new ClientActivity.Rate(
+                    new ClientActivity.Client(
+                            words[1], decode(words[2]), decode(words[3]), decode(words[4])),
+                    Long.parseLong(words[5]),
+                    Double.parseDouble(words[6]));
         }
 
         private void follower(String[] words) {

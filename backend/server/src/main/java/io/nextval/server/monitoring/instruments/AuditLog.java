@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The audit log: one line for each login, DDL statement, change of users and grants, and for the
  * settings at the start; written to the logger {@value #LOGGER} at level INFO. Any thread. No line
- * holds a password, a verifier, or the text of a statement.
+ * holds a password, a verifier or an idempotency key.
  */
 public final class AuditLog {
     /** The name of its logger, for the configuration of the log. */
@@ -62,6 +62,20 @@ public final class AuditLog {
             String user, String address, String application, String way, String outcome) {
         if (LOG.isInfoEnabled()) {
             LOG.info("{}", line(Event.LOGIN, user, address, application, way, outcome));
+        }
+    }
+
+    /**
+     * Writes the line of an ALTER statement, as {@link #write}.
+     *
+     * @param change the clauses of the statement; they must hold no secret
+     */
+    public static void alter(
+            String user, String address, String object, String outcome, String change) {
+        if (LOG.isInfoEnabled()) {
+            StringBuilder line = new StringBuilder(line(Event.DDL, user, address, object, outcome));
+            append(line, " change=", change);
+            LOG.info("{}", line);
         }
     }
 

@@ -16,6 +16,7 @@ public final class Meters {
     private final LongAdder logins = new LongAdder();
     private final LongAdder refusedLogins = new LongAdder();
     private final SlowCalls slowCalls;
+    private final ClientActivity clients = new ClientActivity();
     private volatile Supplier<List<GroupMeters>> groups = List::of;
 
     /** The calls of one kind. */
@@ -81,6 +82,10 @@ public final class Meters {
 
     public long refusedLogins() {
         return refusedLogins.sum();
+    }
+
+    public ClientActivity clients() {
+        return clients;
     }
 
     public SlowCalls slowCalls() {

@@ -113,6 +113,16 @@ enum Metric {
             "schema, sequence",
             "Heap accounted to each of the three largest sequences. Reported"
                     + " only while at least 80% of a limit is used."),
+    SEQUENCE_OPEN_NUMBERS(
+            Type.GAUGE,
+            "schema, sequence",
+            "Numbers that are neither settled nor void. Of the sequences that this node leads, covers"
+                    + " the ten with the oldest open numbers."),
+    SEQUENCE_OLDEST_OPEN_SECONDS(
+            Type.GAUGE,
+            "schema, sequence",
+            "Age of the oldest open number. Covers the same sequences as"
+                    + " `nextval_sequence_open_numbers`."),
     SEQUENCE_USED_RATIO(
             Type.GAUGE,
             "schema, sequence",

@@ -16,6 +16,7 @@ import io.nextval.server.state.GroupState;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.view.GroupSize;
 import io.nextval.server.state.view.NotableSequences;
+import io.nextval.server.state.view.OpenNumbers;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.server.state.view.SequenceMemory;
 
@@ -198,6 +199,7 @@ record MetricsCollector(
         NotableSequences found =
                 NotableSequences.of(
                         view.replicas().stream().map(GroupReplica::notableSequences).toList());
+        openNumbers(families, found.open(), actor);
         Collection<SequenceInfo> all = new LinkedHashSet<>(found.busiest());
         all.addAll(found.fullest());
         // After a move, the cached scans of two groups can have the same sequence.
@@ -213,6 +215,24 @@ record MetricsCollector(
                 Long left = info.secondsLeftByDay();
                 if (left != null && info.counters() == null) {
                     families.gauge(Metric.SEQUENCE_END_SECONDS, left, labels);
+                }
+            }
+        }
+    }
+
+    private static void openNumbers(MetricFamilies families, List<OpenNumbers> all, Actor actor) {
+        Set<SequenceName> reported = new HashSet<>();
+        for (OpenNumbers open : all) {
+            SequenceInfo info = open.sequence();
+            if (actor.mayMonitor(info) && reported.add(info.fullName())) {
+                families.gauge(
+                        Metric.SEQUENCE_OPEN_NUMBERS, open.count(), info.schema(), info.name());
+                if (open.oldestMillis() != 0) {
+                    families.gauge(
+                            Metric.SEQUENCE_OLDEST_OPEN_SECONDS,
+                            Math.max(0, System.currentTimeMillis() - open.oldestMillis()) / 1e3,
+                            info.schema(),
+                            info.name());
                 }
             }
         }

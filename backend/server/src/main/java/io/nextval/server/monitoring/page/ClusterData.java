@@ -14,6 +14,7 @@ import io.nextval.server.monitoring.clusterstatus.NodeStatus;
 import io.nextval.server.monitoring.clusterstatus.PlannerStatus;
 import io.nextval.server.monitoring.clusterstatus.Problem;
 import io.nextval.server.monitoring.clusterstatus.Rates;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SequenceInfo;
@@ -23,6 +24,8 @@ import java.util.List;
 
 /** Writes the cluster's status and recent events as JSON for the web page. Stateless. */
 final class ClusterData {
+    private static final int CLIENTS_MAX = 20;
+
     private ClusterData() {}
 
     /** Writes the fields of one array element. */
@@ -67,6 +70,19 @@ final class ClusterData {
                             "groups",
                             report.groups(),
                             (out, group) -> group(out, group, report, planner));
+                    objects(
+                            json,
+                            "clients",
+                            report.clients(actor.seesAllClients() ? null : user).stream()
+                                    .filter(
+                                            of ->
+                                                    !of.rate()
+                                                            .client()
+                                                            .protocol()
+                                                            .equals(ClientActivity.GATEWAY))
+                                    .limit(CLIENTS_MAX)
+                                    .toList(),
+                            ClusterData::client);
                     rates(json, report.now());
                     seconds(json, report.seconds());
                     objects(json, "events", events, ClusterData::event);
@@ -104,6 +120,17 @@ final class ClusterData {
         json.writeStringField("heading", action.heading());
         json.writeStringField("text", action.text());
         json.writeStringField("obstacle", action.obstacle());
+    }
+
+    private static void client(JsonGenerator json, ClusterReport.NodeClient of) throws IOException {
+        ClientActivity.Client client = of.rate().client();
+        json.writeStringField("node", of.node());
+        json.writeStringField("protocol", client.protocol());
+        json.writeStringField("user", client.user());
+        json.writeStringField("application", client.application());
+        json.writeStringField("address", client.host());
+        json.writeNumberField("connections", of.rate().connections());
+        json.writeNumberField("rate", of.rate().callsPerSecond());
     }
 
     private static void nearEnd(JsonGenerator json, SequenceInfo info) throws IOException {

@@ -9,8 +9,10 @@ import io.nextval.server.endpoint.http.Json;
 import io.nextval.server.monitoring.page.SequenceIndex.Row;
 import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.estimate.NumbersLeft;
+import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
+import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
@@ -19,8 +21,8 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.Function;
 
 /**
  * The first counters of one sequence, as JSON: the latest period first, and within a period those
@@ -37,6 +39,26 @@ final class CounterData {
     }
 
     static HttpReply of(List<Row> all, AuthorizedRequest request, Actor actor) {
+        String search = request.parameter("search").strip();
+        return ofSequence(
+                all,
+                request,
+                actor,
+                list ->
+                        HttpReply.ok(
+                                HttpReply.JSON,
+                                Json.DEFAULT.object(json -> write(json, list, search))));
+    }
+
+    /**
+     * Answers about the sequence that the request names, if the user may read its counters and
+     * accounts.
+     */
+    static HttpReply ofSequence(
+            List<Row> all,
+            AuthorizedRequest request,
+            Actor actor,
+            Function<CounterList, HttpReply> answer) {
         String schema = request.parameter("schema");
         String name = request.parameter("name");
         CounterList list =
@@ -49,12 +71,12 @@ final class CounterData {
                         .map(Row::counters)
                         .orElse(null);
         if (list == null) {
-            return HttpReply.text(404, "there is no sequence with counters of this name");
+            return HttpReply.text(
+                    404, "there is no sequence with counters or accounts of this name");
         } else if (!mayList(actor, list.sequence())) {
             return HttpReply.text(403, "the counters require USAGE or SELECT on the sequence");
         }
-        String search = request.parameter("search").strip();
-        return HttpReply.ok(HttpReply.JSON, Json.DEFAULT.object(json -> write(json, list, search)));
+        return answer.apply(list);
     }
 
     private static void write(JsonGenerator json, CounterList list, String search)
@@ -75,7 +97,9 @@ final class CounterData {
                 }
             }
         }
-        int closedBefore = Objects.requireNonNull(list.sequence().counters()).closedBefore();
+        CounterSummary summary = list.sequence().counters();
+        int closedBefore = summary == null ? Days.NONE : summary.closedBefore();
+        json.writeBooleanField("accounts", definition.accounts());
         json.writeNumberField("found", found);
         json.writeBooleanField("series", definition.numbering().series());
         json.writeStringField("zone", definition.numbering().zone());
@@ -90,6 +114,8 @@ final class CounterData {
             json.writeBooleanField("closed", end != Days.NONE && end < closedBefore);
             json.writeStringField(
                     "last", counter.isCalled() ? String.valueOf(counter.lastValue()) : "");
+            AccountList accounts = counter.accounts();
+            json.writeNumberField("open", accounts == null ? 0 : accounts.openCount());
             json.writeNumberField(
                     "used", NumbersLeft.used(definition, counter.lastValue(), counter.isCalled()));
             json.writeEndObject();
@@ -105,7 +131,7 @@ final class CounterData {
                 .thenComparing(CounterInfo::series);
     }
 
-    private static String text(int day) {
+    static String text(int day) {
         return day == Days.NONE ? "" : Days.text(day);
     }
 }

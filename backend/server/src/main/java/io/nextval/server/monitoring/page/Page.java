@@ -50,7 +50,27 @@ public final class Page implements AutoCloseable {
         EventWatch.begin(view, events, thread);
         http.addPage("/api/cluster", this::cluster);
         http.addPage("/api/sequences", this::sequences);
-        http.addPage("/api/counters", this::counters);
+        AccountData accounts = new AccountData(view);
+        addData(http, "/api/counters", CounterData::of);
+        addData(http, "/api/find", accounts::find);
+        addData(
+                http,
+                "/api/numbers",
+                (rows, request, actor) ->
+                        CounterData.ofSequence(
+                                rows,
+                                request,
+                                actor,
+                                list -> accounts.withoutDocument(list, request)));
+        addData(
+                http,
+                "/api/report",
+                (rows, request, actor) ->
+                        CounterData.ofSequence(
+                                rows,
+                                request,
+                                actor,
+                                list -> ReportDownload.of(list, request, accounts)));
         if (!view.config().embedded()) {
             var unused = thread.schedule(this::warmUp, WARM_UP_SECONDS, TimeUnit.SECONDS);
         }
@@ -92,11 +112,20 @@ public final class Page implements AutoCloseable {
                 .thenApplyAsync(found -> SequenceData.of(found.rows(), request, actor), thread);
     }
 
-    private CompletableFuture<HttpReply> counters(AuthorizedRequest request) {
-        Actor actor = actor(request.user());
-        return sequences
-                .look()
-                .thenApplyAsync(found -> CounterData.of(found.rows(), request, actor), thread);
+    /** Answers a request from the list of all sequences, on the page's thread. */
+    private interface Data {
+        HttpReply of(List<Row> all, AuthorizedRequest request, Actor actor);
+    }
+
+    private void addData(HttpPort http, String path, Data data) {
+        http.addPage(
+                path,
+                request -> {
+                    Actor actor = actor(request.user());
+                    return sequences
+                            .look()
+                            .thenApplyAsync(found -> data.of(found.rows(), request, actor), thread);
+                });
     }
 
     /** A user who was dropped a moment ago owns nothing and may nothing. */

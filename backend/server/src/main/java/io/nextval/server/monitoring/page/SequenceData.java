@@ -124,8 +124,9 @@ final class SequenceData {
                         "last", info.isCalled() ? String.valueOf(info.lastValue()) : "");
             } else {
                 json.writeNumberField("counters", counters.count());
-                json.writeBooleanField("listable", CounterData.mayList(actor, info));
             }
+            json.writeBooleanField(
+                    "listable", row.counters() != null && CounterData.mayList(actor, info));
             json.writeNumberField("used", info.usedRatio());
             json.writeStringField("hour", String.valueOf(info.drawnLastHour()));
             json.writeStringField("ends", ends == null ? "" : ends);

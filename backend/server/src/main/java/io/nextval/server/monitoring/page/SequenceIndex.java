@@ -3,6 +3,7 @@ package io.nextval.server.monitoring.page;
 import io.nextval.server.cluster.ClusterView;
 import io.nextval.server.cluster.reads.LastKnownReads;
 import io.nextval.server.consensus.raft.GroupReplica;
+import io.nextval.server.query.run.SingleCounter;
 import io.nextval.server.state.estimate.FurthestCounters;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.SequenceInfo;
@@ -12,6 +13,7 @@ import io.nextval.server.threads.Background;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +51,7 @@ final class SequenceIndex {
      * A sequence and the group that it lives in.
      *
      * @param info at the position of its furthest counter, if it has counters
+     * @param counters null unless it has counters or accounts
      */
     record Row(SequenceInfo info, int group, @Nullable CounterList counters) {}
 
@@ -118,6 +121,9 @@ final class SequenceIndex {
 
     private static void read(GroupReplica replica, SequenceList sequences, List<Row> rows) {
         FurthestCounters counters = new FurthestCounters(sequences);
+        Map<Long, CounterList> lists = new HashMap<>();
+        SingleCounter.andOthers(sequences, name -> true)
+                .forEach(list -> lists.put(list.sequence().id(), list));
         sequences.forEach(
                 replica.logTimeMillis(),
                 info ->
@@ -125,6 +131,6 @@ final class SequenceIndex {
                                 new Row(
                                         counters.positioned(info),
                                         replica.group(),
-                                        counters.counters(info))));
+                                        lists.get(info.id()))));
     }
 }

@@ -33,6 +33,7 @@ final class NumberConditions {
     private static final CatalogView VIEW = CatalogView.NUMBERS;
     private static final int NUMBER = VIEW.column("number");
     private static final int STATE = VIEW.column("state");
+    private static final int CODE = VIEW.column("code");
     private static final int DRAWN = VIEW.column("drawn_at");
 
     static final Set<SqlKind> BOUNDS =
@@ -53,6 +54,7 @@ final class NumberConditions {
     private final CounterConditions counters;
     private final List<Bound> bounds = new ArrayList<>();
     private final List<Scalar> states = new ArrayList<>();
+    private final List<Scalar> codes = new ArrayList<>();
     private final @Nullable First first;
 
     /**
@@ -90,6 +92,9 @@ final class NumberConditions {
             return false;
         } else if (ref.getIndex() == STATE && kind == SqlKind.EQUALS) {
             return states.add(value);
+        } else if (ref.getIndex() == CODE && kind == SqlKind.EQUALS) {
+            codes.add(value);
+            return false; // a limit would count rows with other texts
         }
         return ref.getIndex() == NUMBER
                 && BOUNDS.contains(kind)
@@ -164,6 +169,11 @@ final class NumberConditions {
                 open,
                 most,
                 first != null && first.descending,
-                first != null && first.byTime);
+                first != null && first.byTime,
+                !codes.isEmpty()
+                                && codes.get(0).value(run, new @Nullable Object[0])
+                                        instanceof String code
+                        ? code
+                        : null);
     }
 }

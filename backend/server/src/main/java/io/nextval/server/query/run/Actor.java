@@ -42,6 +42,11 @@ public record Actor(long userId, boolean superuser, boolean monitor) {
         return monitor || may(Privileges.USAGE | Privileges.SELECT, sequence);
     }
 
+    /** True if the user may see the clients of other users. */
+    public boolean seesAllClients() {
+        return monitor || unlimited();
+    }
+
     /** True if all is allowed. */
     public boolean unlimited() {
         return superuser || userId == NOBODY;

@@ -1,5 +1,7 @@
 package io.nextval.server.query.run;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Which numbers with accounts a query needs, as far as that is known ahead. It may get more. One
  * thread.
@@ -12,6 +14,7 @@ package io.nextval.server.query.run;
  * @param greatestFirst whether these are the greatest and not the least ones; or, if {@code
  *     byTime}, those drawn last
  * @param byTime whether the draws' order counts, which is that of the numbers unless they fall
+ * @param code the text that the numbers must have; null for any
  */
 public record NumberChoice(
         CounterFilter counters,
@@ -20,4 +23,5 @@ public record NumberChoice(
         boolean openOnly,
         long most,
         boolean greatestFirst,
-        boolean byTime) {}
+        boolean byTime,
+        @Nullable String code) {}

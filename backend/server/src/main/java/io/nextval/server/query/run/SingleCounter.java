@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * Presents a sequence that has accounts but no counters as a list of one counter, so that {@code
  * nextval.numbers} reads both kinds alike. Immutable.
  */
-record SingleCounter(SequenceInfo sequence, AccountList accounts)
+public record SingleCounter(SequenceInfo sequence, AccountList accounts)
         implements CounterList, CounterInfo {
     /** Returns the sequences of a group that pass the test and have counters or accounts. */
-    static Stream<CounterList> andOthers(SequenceList group, Predicate<SequenceName> test) {
+    public static Stream<CounterList> andOthers(SequenceList group, Predicate<SequenceName> test) {
         return Stream.concat(
                 group.accounts(test).stream()
                         .map(s -> new SingleCounter(s.sequence(), s.accounts())),

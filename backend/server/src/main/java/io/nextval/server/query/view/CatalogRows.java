@@ -93,6 +93,13 @@ public final class CatalogRows {
             case EVENTS -> data.events().stream().map(StatusRows::event).iterator();
             case ACTIONS, ACTIVITY, ACTIVITY_HISTORY, MEMBERS, PROBLEMS ->
                     StatusRows.of(view, data.report(), run.session().actor()).iterator();
+            case CLIENTS ->
+                    data
+                            .report()
+                            .clients(session.actor().seesAllClients() ? null : session.user())
+                            .stream()
+                            .map(StatusRows::client)
+                            .iterator();
             case DUMP_CATALOG, DUMP_SEQUENCES -> DumpRows.of(view, run).iterator();
             default -> PgRows.of(view, run).iterator();
         };

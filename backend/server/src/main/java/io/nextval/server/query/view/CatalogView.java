@@ -156,7 +156,8 @@ public enum CatalogView {
             "nextval",
             Fill.ALL,
             "schema text, name text, create_statement text, more_statements text,"
-                    + " last_value int8, is_called bool, has_keys bool, damaged bool"),
+                    + " last_value int8, is_called bool, has_keys bool, damaged bool,"
+                    + " drawn_last_hour int8, drawn_last_day int8"),
     PG_RANGE("pg_catalog", Fill.HINTS, PgColumns.RANGE),
     PG_POLICY("pg_catalog", Fill.HINTS, PgColumns.POLICY),
     SERIES(
@@ -179,7 +180,12 @@ public enum CatalogView {
             "nextval",
             Fill.FIGURES,
             "group_id int4, node text, kind text, state text, action text, reason text,"
-                    + " obstacle text");
+                    + " obstacle text"),
+    CLIENTS(
+            "nextval",
+            Fill.FIGURES,
+            "node text, protocol text, user_name text, application_name text, address text,"
+                    + " connections int8, calls_per_second numeric");
 
     /** What must be read before a view can be filled. */
     public enum Fill {

@@ -146,7 +146,9 @@ public final class DumpRows {
                 info.lastValue(),
                 info.isCalled(),
                 info.sequenceUsage().keys() > 0,
-                info.isDamaged());
+                info.isDamaged(),
+                info.drawnLastHour(),
+                info.drawnLastDay());
     }
 
     /**

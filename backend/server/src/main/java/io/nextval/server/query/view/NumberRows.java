@@ -8,6 +8,7 @@ import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.AccountList;
 import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.CodeReading;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,14 +57,24 @@ public final class NumberRows implements Operator.Cursor {
                 return null;
             }
             counter = next;
-            open(next.accounts());
+            open(next);
         }
         left--;
         return row(counters.sequence(), Objects.requireNonNull(counter), accounts.next());
     }
 
-    private void open(@Nullable AccountList all) {
-        if (all != null) {
+    private void open(CounterInfo of) {
+        AccountList all = of.accounts();
+        String code = choice.code();
+        if (all != null && code != null) {
+            CodeReading reading =
+                    CodeReading.of(counters.sequence().definition().numbering(), of.series(), code);
+            accounts =
+                    reading == null
+                            ? Collections.emptyIterator()
+                            : all.between(reading.number(), reading.number(), false, false);
+            left = Long.MAX_VALUE;
+        } else if (all != null) {
             boolean latestFirst = choice.greatestFirst() != (all.downwards() && !choice.byTime());
             accounts =
                     all.between(choice.least(), choice.greatest(), choice.openOnly(), latestFirst);

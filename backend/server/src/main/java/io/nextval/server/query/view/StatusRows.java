@@ -9,6 +9,7 @@ import io.nextval.server.monitoring.clusterstatus.NodeStatus;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.monitoring.clusterstatus.Problem;
 import io.nextval.server.monitoring.clusterstatus.Rates;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.monitoring.instruments.Events.Event;
 import io.nextval.server.query.run.Actor;
 
@@ -58,6 +59,18 @@ final class StatusRows {
                 problem.subject(),
                 text,
                 problem.adviceFor(actor::mayMonitor));
+    }
+
+    static @Nullable Object[] client(ClusterReport.NodeClient of) {
+        ClientActivity.Client client = of.rate().client();
+        return row(
+                of.node(),
+                client.protocol(),
+                CatalogRows.known(client.user()),
+                CatalogRows.known(client.application()),
+                client.host(),
+                of.rate().connections(),
+                perSecond(of.rate().callsPerSecond()));
     }
 
     static @Nullable Object[] event(Event event) {

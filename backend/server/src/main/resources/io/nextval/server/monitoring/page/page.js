@@ -105,6 +105,7 @@ async function lookAtCluster() {
     showRates();
     showNodes();
     showActions();
+    showClients();
     showEvents();
   } catch (problem) {
     showStale(problem);
@@ -387,6 +388,18 @@ function showActions() {
   });
 }
 
+function showClients() {
+  $('callers').hidden = !cluster.clients.length;
+  fill($('clients').tBodies[0], cluster.clients, () => make('tr'), (row, client) => {
+    parts(cell(row, 0, 'name'), {b: client.application || 'unnamed', span: ` ${client.protocol}`});
+    cell(row, 1, 'text', client.user || '–', 'user ');
+    cell(row, 2, '', client.address, 'from ');
+    cell(row, 3, '', client.node, 'on ');
+    cell(row, 4, 'number', client.protocol === 'http' ? '–' : digits(client.connections), 'connections ');
+    cell(row, 5, 'number', rate(client.rate), '', ' calls per second');
+  });
+}
+
 // ---- sequences ---------------------------------------------------------------------------------
 
 let from = 0;
@@ -445,7 +458,7 @@ function plainCell(row, text, before) {
 
 function showCountersButton(td, s) {
   if (!td.children.length) td.replaceChildren(make('button'));
-  set(td.children[0], many(s.counters, 'counter'));
+  set(td.children[0], s.counters === undefined ? lastValue(s) : many(s.counters, 'counter'));
   td.children[0].onclick = () => openCounters(s, td.children[0]);
 }
 
@@ -482,7 +495,9 @@ let counterQuestion = 0;
 
 function openCounters(s, button) {
   opened = {schema: s.schema, name: s.name, button};
-  set($('counters-title'), `Counters of ${s.schema}.${s.name}`);
+  set($('counters-title'), `${s.counters === undefined ? 'Accounts' : 'Counters'} of ${s.schema}.${s.name}`);
+  $('counter').hidden = $('report').hidden = true;
+  linkReports($('report'), {});
   $('series').value = '';
   $('counters').tBodies[0].replaceChildren();
   set($('counted'), '');
@@ -511,7 +526,8 @@ async function lookAtCounters() {
   }
 }
 
-function showCounters({found, series, zone, closedBefore, rows}) {
+function showCounters({found, series, accounts, zone, closedBefore, rows}) {
+  $('report').hidden = $('accounts-column').hidden = !accounts;
   $('series').hidden = $('series').labels[0].hidden = !series;
   $('counters').hidden = !rows.length;
   set($('counted'), [
@@ -523,12 +539,65 @@ function showCounters({found, series, zone, closedBefore, rows}) {
     cell(row, 1, '', (period || '–') + (counter.closed ? ', closed' : ''));
     cell(row, 2, 'number', lastValue(counter), 'last value ');
     showUse(cell(row, 3, 'use'), {readable: true, used: counter.used});
+    const td = cell(row, 4, '');
+    td.hidden = !accounts;
+    if (!td.children.length) td.append(make('button'));
+    set(td.children[0], `${digits(counter.open)} open`);
+    td.children[0].onclick = () => openCounter(counter, period);
   });
+}
+
+function linkReports(parent, counter) {
+  ['html', 'csv'].forEach((format, i) => parent.children[i].href = new URL(
+      `api/report?${new URLSearchParams({schema: opened.schema, name: opened.name, ...counter, format})}`, location.origin));
+}
+
+async function openCounter({series, start}, period) {
+  set($('counter-title'), ['Open, void and skipped numbers', series, period].filter(Boolean).join(' · '));
+  linkReports($('counter-report'), {series, start});
+  $('counter').hidden = false;
+  await showAccounts($('unsettled'), $('listed'), 'All numbers are settled',
+      `api/numbers?${new URLSearchParams({schema: opened.schema, name: opened.name, series, start})}`);
+  $('counter-title').focus();
 }
 
 $('counters-form').addEventListener('submit', event => event.preventDefault());
 $('series').addEventListener('input', lookAtCounters);
 $('close').addEventListener('click', closeCounters);
+
+// ---- accounts ----------------------------------------------------------------------------------
+
+const byWhom = (millis, user) => [millis && new Date(millis).toLocaleString([], {dateStyle: 'medium', timeStyle: 'medium'}),
+  user && `by ${user}`].filter(Boolean).join(' ') || '–';
+
+/** Fills a table with the accounts that a request returns. Only the latest request counts. */
+async function showAccounts(table, output, none, path) {
+  table.dataset.path = path;
+  table.hidden = true;
+  set(output, 'Loading…');
+  const {rows, more, problem} = await ask(path).catch(problem => ({rows: [], problem}));
+  if (table.dataset.path !== path) return;
+  set(output, problem ? capital(problem.message) : !rows.length ? none
+      : more ? `showing ${rows.length}; there are more` : `${rows.length} found`);
+  table.hidden = !rows.length;
+  fill(table.tHead.rows[0], ['Number', 'State', 'Key', 'Date', 'Drawn', 'Settled or voided'],
+      () => Object.assign(make('th'), {scope: 'col'}), set);
+  fill(table.tBodies[0], rows, () => make('tr'), (row, account) => {
+    parts(cell(row, 0, 'name'), {b: account.code, span: account.count === '1' ? '' : ` (${digits(account.count)} numbers)`,
+      small: [account.sequence, account.series].filter(Boolean).join(' · ')});
+    cell(row, 1, `text ${account.state}`, account.state + (account.reason && `: ${account.reason}`));
+    cell(row, 2, 'text', account.key || '–', 'key ');
+    cell(row, 3, '', account.date || '–', 'dated ');
+    cell(row, 4, 'text', byWhom(account.drawnAt, account.drawnBy), 'drawn ');
+    cell(row, 5, 'text', byWhom(account.endedAt, account.endedBy), `${account.state} `);
+  });
+}
+
+$('find-form').addEventListener('submit', event => {
+  event.preventDefault();
+  showAccounts($('matches'), $('matched'), 'No account that you may read has exactly this text or key',
+      `api/find?${new URLSearchParams({text: $('find').value})}`);
+});
 
 // ---- events ------------------------------------------------------------------------------------
 

@@ -43,6 +43,7 @@ class HealthChecksTest {
                 List.of(new Membership(1, leader, 1, 0, List.of())),
                 List.of(),
                 List.of(findings),
+                List.of(),
                 List.of());
     }
 
@@ -130,7 +131,7 @@ class HealthChecksTest {
         NodeStatus nodeStatus =
                 new NodeStatus(
                         "0.1.0", 1, -1, -1, false, ends, began, List.of(), List.of(), List.of(),
-                        List.of());
+                        List.of(), List.of());
         return problems(List.of(node("n1", true, nodeStatus)));
     }
 
@@ -159,7 +160,8 @@ class HealthChecksTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        List.of(action));
+                        List.of(action),
+                        List.of());
         return HealthChecks.of(List.of(node("n1", true, status)), List.of(group("n1", 0)), NOW)
                 .get(0)
                 .advice();

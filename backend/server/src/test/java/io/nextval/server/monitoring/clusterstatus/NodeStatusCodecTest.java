@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.nextval.server.cluster.consistency.Finding;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Follower;
 import io.nextval.server.monitoring.clusterstatus.NodeStatus.Membership;
+import io.nextval.server.monitoring.instruments.ClientActivity;
 import io.nextval.server.monitoring.instruments.DurationHistogram;
 
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,13 @@ class NodeStatusCodecTest {
                                         "a b+c %zz",
                                         "zone \"é😀\"\r\nidle 3",
                                         " - "),
-                                new ActionStatus(0, "n1", "slots", "move slots", "", "")));
+                                new ActionStatus(0, "n1", "slots", "move slots", "", "")),
+                        List.of(
+                                new ClientActivity.Rate(
+                                        new ClientActivity.Client(
+                                                "jdbc", "billing", "a b\n%", "10.0.0.7"),
+                                        2,
+                                        1.5)));
 
         NodeStatus read = NodeStatusCodec.parse(NodeStatusCodec.of("n1", said));
 

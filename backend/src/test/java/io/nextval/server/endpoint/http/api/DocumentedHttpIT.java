@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.NodeConfig;
 import io.nextval.server.node.Node;
+import io.nextval.testkit.Sql;
 import io.nextval.timeouts.Timeouts;
 
 import org.junit.jupiter.api.Tag;
@@ -120,6 +121,14 @@ final class DocumentedHttpIT {
                     .endsWith("\nINV/25-26/000001\n");
             assertThat(run("bash", "-ec", block("Preview a formatted number", "sh")))
                     .isEqualTo("INV/25-26/000002\n");
+            String url = "jdbc:nextval://" + started.clientAddress();
+            Sql.execute(
+                    url,
+                    "CREATE SEQUENCE receipts START 7 WITH ACCOUNTS WITH SERIES FORMAT 'R-{N:4}'");
+            Sql.execute(url, "SELECT nextcode('receipts', series => 'acme', key => 'order 7')");
+            Sql.execute(url, "SELECT nextcode('receipts', series => 'acme')");
+            assertThat(run("bash", "-ec", block("Settle or void a number", "sh")))
+                    .isEqualTo("1\n1\n");
         }
     }
 

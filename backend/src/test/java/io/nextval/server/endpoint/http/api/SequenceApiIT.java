@@ -150,6 +150,7 @@ final class SequenceApiIT {
             call(parts[0], "/v1/sequences/nothing/" + parts[1]);
         }
         String[] foreign = {"Sec-Fetch-Site", "cross-site"};
+        settleAndVoid(foreign);
         call("PUT", "/v1/sequences/foreign", foreign);
         call("POST", "/v1/sequences/few/next", foreign);
         call("POST", "/v1/sequences/few/nextcode", foreign);
@@ -157,6 +158,44 @@ final class SequenceApiIT {
         // No request causes 500.
         assertThat(description.unseen())
                 .allMatch(what -> what.matches("GET .* 403|.* 50[034]"), "comes from elsewhere");
+    }
+
+    private void settleAndVoid(String[] foreign) throws Exception {
+        sql("CREATE SEQUENCE bills WITH ACCOUNTS WITH SERIES PER YEAR FORMAT 'B/{YYYY}/{N}'");
+        String bills = "/v1/sequences/bills/";
+        for (String key : List.of("a", "b", "c")) {
+            call("POST", bills + "nextcode?series=x&on_date=2025-12-31&key=" + key);
+        }
+        assertThat(call("POST", bills + "settle?series=x&key=a").body()).isEqualTo("1\n");
+        assertThat(call("POST", bills + "settle?series=x&code=B/2025/1").body()).isEqualTo("0\n");
+        assertThat(
+                        call(
+                                        "POST",
+                                        bills
+                                                + "void?series=x&number=2&on_date=2025-01-01&reason="
+                                                + encoded("');--"))
+                                .body())
+                .isEqualTo("1\n");
+        HttpResponse<String> late =
+                call(
+                        "POST",
+                        bills + "void?series=x&key=c&on_date=2026-01-01&reason=late",
+                        "Accept",
+                        "application/json");
+        assertThat(late.body()).startsWith("{\"changed\":1,\"warning\"");
+        assertThat(late.headers().firstValue("Nextval-Warning").orElseThrow()).contains("01NV6");
+        assertThat(call("POST", bills + "settle?series=x&key=b").statusCode()).isEqualTo(409);
+        assertThat(call("POST", bills + "void?series=x&key=a&reason=r").statusCode())
+                .isEqualTo(409);
+        assertThat(call("POST", bills + "void?series=x&key=a").body())
+                .contains("reason is missing");
+        assertThat(call("POST", bills + "settle?series=x&key=a&number=1").body())
+                .contains("exactly one");
+        assertThat(call("POST", bills + "settle?series=x&key=unknown").statusCode()).isEqualTo(400);
+        for (String operation : List.of("settle?key=a", "void?key=a&reason=r")) {
+            call("POST", "/v1/sequences/nothing/" + operation);
+            call("POST", bills + operation, foreign);
+        }
     }
 
     /** Provokes the statuses that the port gives before it runs an operation. */

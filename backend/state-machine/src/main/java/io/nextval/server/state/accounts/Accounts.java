@@ -160,7 +160,12 @@ public final class Accounts implements AccountList {
         return firstOpen == 0 ? forgotten : (Long) page(firstOpen - 1).last();
     }
 
-    /** The first number that is open, null if there is none. */
+    @Override
+    public long openCount() {
+        return open;
+    }
+
+    @Override
     public @Nullable Account firstOpen() {
         if (firstOpen == pageCount) {
             return null;

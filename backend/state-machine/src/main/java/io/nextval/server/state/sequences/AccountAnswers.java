@@ -7,6 +7,8 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
@@ -107,6 +109,27 @@ final class AccountAnswers {
                         + ", which is void ("
                         + account.reason()
                         + "); use a new key for a new number");
+    }
+
+    /** The warning if a key's number is of another period than the call's date; otherwise null. */
+    static @Nullable NoticeText otherPeriod(
+            Sequence sequence, long number, int keyDay, int askedDay) {
+        Numbering numbering = sequence.definition().numbering();
+        if (askedDay == Days.NONE
+                || numbering.periodStart(askedDay) == numbering.periodStart(keyDay)) {
+            return null;
+        }
+        return new NoticeText(
+                SqlState.OTHER_PERIOD,
+                "the key has number "
+                        + number
+                        + " of "
+                        + shown(sequence.name())
+                        + " for "
+                        + Days.text(keyDay)
+                        + ", which is in another period than "
+                        + Days.text(askedDay)
+                        + "; store the first date, and settle or void the number by its key");
     }
 
     static Answer reasonTooLong() {

@@ -2,11 +2,14 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
+import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
+import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.RestoreAccountsCommand;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.NoticeText;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.StateLimits;
@@ -15,15 +18,17 @@ import io.nextval.server.state.access.Caller;
 import io.nextval.server.state.accounts.AccountBook;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
-import io.nextval.server.state.memory.MemoryBudget;
 import io.nextval.server.state.sequences.CounterAccess.Use;
 import io.nextval.server.state.view.Account;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -93,6 +98,21 @@ public final class AccountCommands {
 
     /** Settles or voids all numbers, or on an error none. Answers how many it changed. */
     public Answer end(EndNumbersCommand command, CounterChoice choice, Caller caller) {
+        return asDrawer(
+                command,
+                caller,
+                sequence ->
+                        table.counterAccess()
+                                .run(sequence, choice, Use.END, ordered(one -> end(one, command))));
+    }
+
+    /** The same for documents, which may be in several counters. */
+    public Answer end(EndDocumentsCommand command, Caller caller, long nowMillis) {
+        return asDrawer(command, caller, sequence -> end(sequence, command, nowMillis));
+    }
+
+    private Answer asDrawer(
+            Command.OnSequence command, Caller caller, Function<Sequence, Answer> action) {
         SequenceName name = new SequenceName(command.schema(), command.name());
         Answer answer = table.unavailableToDraw(name);
         if (answer != null) {
@@ -106,73 +126,138 @@ public final class AccountCommands {
         } else if (!sequence.definition().accounts()) {
             return Refusals.noAccounts(name);
         }
-        return table.counterAccess()
-                .run(sequence, choice, Use.END, ordered(one -> end(one, command)));
+        return action.apply(sequence);
     }
 
-    private Answer end(Sequence sequence, EndNumbersCommand command) {
-        SequenceName name = sequence.name();
-        Accounts accounts = Objects.requireNonNull(sequence.accounts());
-        String reason = command.reason();
-        long splits = 0;
-        long splitBytes = 0;
-        for (long number : command.numbers()) {
-            Accounts.Ending ending = accounts.ending(number, reason);
-            Answer refusal = refusal(ending, accounts, name, number);
-            if (refusal != null) {
-                return refusal;
-            } else if (ending == Accounts.Ending.SKIPPED) {
-                splits++;
-                splitBytes +=
-                        Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number)))
-                                + Accounts.bytesOf(1, reason);
+    private Answer end(Sequence counter, EndNumbersCommand command) {
+        Plan plan = new Plan(command.reason());
+        Answer refusal =
+                plan.add(
+                        Objects.requireNonNull(counter.accounts()),
+                        counter.name(),
+                        command.numbers());
+        refusal = refusal != null ? refusal : plan.noRoom(counter);
+        return refusal != null ? refusal : endAll(counter, command.numbers(), command.reason());
+    }
+
+    private Answer end(Sequence sequence, EndDocumentsCommand command, long nowMillis) {
+        DocumentNumbers found = new DocumentNumbers(table, sequence, nowMillis);
+        Answer refusal = found.addAll(command);
+        if (refusal != null) {
+            return refusal;
+        }
+        Plan plan = new Plan(command.reason());
+        for (Map.Entry<CounterChoice, List<Long>> counter : found.byCounter().entrySet()) {
+            if (plan.add(
+                            Objects.requireNonNull(
+                                    CounterReads.accounts(sequence, counter.getKey())),
+                            sequence.name(),
+                            counter.getValue())
+                    instanceof Answer.Rejected rejected) {
+                return sequence.counters() == null
+                        ? rejected
+                        : CounterRefusals.naming(
+                                Selection.of(sequence, counter.getKey()), rejected);
             }
         }
-        AccountBook book = table.accountBook();
-        Answer noRoom =
-                reason == null ? null : noRoom(sequence, accounts, command.numbers(), reason);
-        if (noRoom == null && splits > 0) {
-            noRoom = noRoom(table, sequence, 0, 2 * splits, splitBytes);
-        }
-        if (noRoom != null) {
-            return noRoom;
+        refusal = plan.noRoom(sequence);
+        if (refusal != null) {
+            return refusal;
         }
         long ended = 0;
-        for (long number : command.numbers()) {
+        for (Map.Entry<CounterChoice, List<Long>> counter : found.byCounter().entrySet()) {
+            // The counter exists, so nothing refuses this.
+            ended +=
+                    ((Answer.Granted)
+                                    table.counterAccess()
+                                            .run(
+                                                    sequence,
+                                                    counter.getKey(),
+                                                    Use.END,
+                                                    one ->
+                                                            endAll(
+                                                                    one,
+                                                                    counter.getValue(),
+                                                                    command.reason())))
+                            .first();
+        }
+        Answer.Granted count = new Answer.Granted(sequence.id(), ended, 1, 0, null);
+        NoticeText warning = found.warning();
+        return warning == null ? count : new Answer.Warned(count, warning);
+    }
+
+    private Answer endAll(Sequence counter, List<Long> numbers, @Nullable String reason) {
+        Accounts accounts = Objects.requireNonNull(counter.accounts());
+        long ended = 0;
+        for (long number : numbers) {
             // The same number may be named twice.
             if (accounts.ending(number, reason) != Accounts.Ending.SAID_BEFORE) {
-                accounts.end(number, reason, book);
+                accounts.end(number, reason, table.accountBook());
                 ended++;
             }
         }
-        return new Answer.Granted(sequence.id(), ended, 1, 0, null);
+        return new Answer.Granted(counter.id(), ended, 1, 0, null);
     }
 
     /**
-     * Under a budget, each open number has reserved memory for a short reason, so that it can
-     * always be voided and then forgotten. Longer reasons may use a reserve beyond the limits.
+     * Checks that some numbers can be settled or voided, and sums up the memory that this takes.
      */
-    private @Nullable Answer noRoom(
-            Sequence sequence, Accounts accounts, List<Long> numbers, String reason) {
-        AccountBook book = table.accountBook();
-        MemoryBudget budget = table.memory().budget();
-        if (!budget.isSet()) {
-            return book.hasRoom(Accounts.bytesOf(numbers.size(), reason))
-                    ? null
-                    : AccountAnswers.full();
-        }
-        long unpaid =
-                (long) reason.getBytes(StandardCharsets.UTF_8).length - HeapBytes.PREPAID_REASON;
+    private final class Plan {
+        private final @Nullable String reason;
+        private long named;
+        private long open;
+        private long splits;
+        private long splitBytes;
 
-        if (unpaid <= 0 || fits(sequence, unpaid * numbers.size())) {
+        Plan(@Nullable String reason) {
+            this.reason = reason;
+        }
+
+        /** Adds the numbers of one counter, or returns the refusal. */
+        @Nullable Answer add(Accounts accounts, SequenceName name, List<Long> numbers) {
+            Set<Long> distinctOpen = new HashSet<>();
+            for (long number : numbers) {
+                Accounts.Ending ending = accounts.ending(number, reason);
+                Answer refusal = refusal(ending, accounts, name, number);
+                if (refusal != null) {
+                    return refusal;
+                } else if (ending == Accounts.Ending.SKIPPED) {
+                    splits++;
+                    splitBytes +=
+                            Accounts.heapBytesOf(Objects.requireNonNull(accounts.find(number)))
+                                    + Accounts.bytesOf(1, reason);
+                } else if (ending == Accounts.Ending.ENDED) {
+                    distinctOpen.add(number);
+                }
+            }
+            named += numbers.size();
+            open += distinctOpen.size();
             return null;
         }
-        long open =
-                numbers.stream()
-                        .distinct()
-                        .filter(number -> accounts.ending(number, reason) == Accounts.Ending.ENDED)
-                        .count();
-        return open == 0 || fits(sequence, unpaid * open) ? null : AccountAnswers.reasonTooLong();
+
+        @Nullable Answer noRoom(Sequence sequence) {
+            Answer refusal = reason == null ? null : noRoomForReasons(sequence, reason);
+            return refusal == null && splits > 0
+                    ? AccountCommands.noRoom(table, sequence, 0, 2 * splits, splitBytes)
+                    : refusal;
+        }
+
+        /**
+         * Under a budget, each open number has reserved memory for a short reason, so that it can
+         * always be voided and then forgotten. Longer reasons may use a reserve beyond the limits.
+         */
+        private @Nullable Answer noRoomForReasons(Sequence sequence, String text) {
+            if (!table.memory().budget().isSet()) {
+                return table.accountBook().hasRoom(Accounts.bytesOf(named, text))
+                        ? null
+                        : AccountAnswers.full();
+            }
+            long unpaid =
+                    (long) text.getBytes(StandardCharsets.UTF_8).length - HeapBytes.PREPAID_REASON;
+            return unpaid <= 0 || open == 0 || fits(sequence, unpaid * open)
+                    ? null
+                    : AccountAnswers.reasonTooLong();
+        }
     }
 
     /** Whether this many more bytes of reasons fit within the limits and their reserve. */

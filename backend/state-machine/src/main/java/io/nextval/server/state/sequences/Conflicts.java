@@ -46,12 +46,14 @@ final class Conflicts {
 
     /** A key as conflicts name it. */
     static String shown(@Nullable String key) {
-        if (key == null) {
-            return "no key";
-        }
-        boolean cut = key.codePointCount(0, key.length()) > KEY_CHARS_MAX;
-        return "key \""
-                + (cut ? key.substring(0, key.offsetByCodePoints(0, KEY_CHARS_MAX)) + "…" : key)
+        return key == null ? "no key" : "key " + quoted(key);
+    }
+
+    /** A user's text in quotes, shortened if it is long. */
+    static String quoted(String text) {
+        boolean cut = text.codePointCount(0, text.length()) > KEY_CHARS_MAX;
+        return '"'
+                + (cut ? text.substring(0, text.offsetByCodePoints(0, KEY_CHARS_MAX)) + "…" : text)
                 + '"';
     }
 }

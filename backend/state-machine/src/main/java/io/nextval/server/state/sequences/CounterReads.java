@@ -2,6 +2,8 @@ package io.nextval.server.state.sequences;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.KeyId;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.view.CounterList;
@@ -72,5 +74,21 @@ public final class CounterReads implements CounterReader {
         return sequence == null || counters == null
                 ? null
                 : new RepairedCounters(sequence.info(nowMillis), counters);
+    }
+
+    @Override
+    public @Nullable KeyNumber findKey(long id, KeyId hash, long nowMillis) {
+        Sequence sequence = table.look(id);
+        Long number =
+                sequence == null ? null : table.keys().find(hash, sequence.keyHistory(), nowMillis);
+        return sequence == null || number == null
+                ? null
+                : new KeyNumber(
+                        number,
+                        sequence.definition()
+                                .numbering()
+                                .periodStart(
+                                        CounterKeys.day(
+                                                table.keys().tag(hash, sequence.keyHistory()))));
     }
 }

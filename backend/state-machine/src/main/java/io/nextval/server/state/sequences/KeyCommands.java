@@ -61,7 +61,7 @@ public final class KeyCommands {
         int day = choice.day();
         if (known != null) {
             day = CounterKeys.day(table.keys().tag(hash, sequence.keyHistory()));
-            answer = known(sequence, new CounterChoice(choice.series(), day), known);
+            answer = known(sequence, new CounterChoice(choice.series(), day), known, choice.day());
         } else {
             answer =
                     table.counterAccess()
@@ -98,13 +98,15 @@ public final class KeyCommands {
                 sequence.id(), number, 1, sequence.definition().increment(), null);
     }
 
-    private static Answer known(Sequence sequence, CounterChoice first, long number) {
+    private static Answer known(Sequence sequence, CounterChoice first, long number, int askedDay) {
         Answer.Granted value = new Answer.Granted(sequence.id(), number, 1, 0, null);
         Accounts accounts = CounterReads.accounts(sequence, first);
         Account account = accounts == null ? null : accounts.find(number);
-        return account != null && account.state() == Account.State.VOID
-                ? new Answer.Warned(value, AccountAnswers.voidKey(sequence.name(), account))
-                : value;
+        NoticeText warning =
+                account != null && account.state() == Account.State.VOID
+                        ? AccountAnswers.voidKey(sequence.name(), account)
+                        : AccountAnswers.otherPeriod(sequence, number, first.day(), askedDay);
+        return warning == null ? value : new Answer.Warned(value, warning);
     }
 
     private @Nullable Answer noRoom(

@@ -30,6 +30,12 @@ public interface AccountList {
     /** How many accounts there are; a skipped range is one. */
     long count();
 
+    /** How many numbers are open. */
+    long openCount();
+
+    /** The first number that is open; null if there is none. */
+    @Nullable Account firstOpen();
+
     /** The last number up to which all have ended; null if the first one is open. */
     @Nullable Long settled();
 

@@ -2,6 +2,7 @@ package io.nextval.server.state.view;
 
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
+import io.nextval.server.state.KeyId;
 import io.nextval.server.state.SequenceName;
 
 import org.jspecify.annotations.Nullable;
@@ -28,4 +29,13 @@ public interface CounterReader {
      * that it has reached, and has its accounts in order.
      */
     @Nullable CounterList listRepaired(SequenceName name, long nowMillis);
+
+    /** The number of an idempotency key, and the first day of its period. */
+    record KeyNumber(long number, int periodStart) {}
+
+    /**
+     * Looks a key up by {@link io.nextval.server.state.CounterKeys#keyId}; null if the key or the
+     * sequence is unknown.
+     */
+    @Nullable KeyNumber findKey(long id, KeyId hash, long nowMillis);
 }

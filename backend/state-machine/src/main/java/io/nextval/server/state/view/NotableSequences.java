@@ -10,12 +10,15 @@ import java.util.PriorityQueue;
  *
  * @param busiest by numbers drawn in the last hour, descending; none without draws
  * @param fullest by the share of the range that is used, descending; none that cycles or is unused
+ * @param open those with the oldest open numbers, the oldest first
  */
-public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fullest) {
+public record NotableSequences(
+        List<SequenceInfo> busiest, List<SequenceInfo> fullest, List<OpenNumbers> open) {
     /** The maximum length of each list. */
     public static final int MAX = 10;
 
-    public static final NotableSequences NONE = new NotableSequences(List.of(), List.of());
+    public static final NotableSequences NONE =
+            new NotableSequences(List.of(), List.of(), List.of());
 
     /** Merges the lists of several groups. */
     public static NotableSequences of(List<NotableSequences> groups) {
@@ -24,7 +27,7 @@ public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fu
             group.busiest.forEach(search::offerBusy);
             group.fullest.forEach(search::offerFull);
         }
-        return search.found();
+        return search.found(groups.stream().flatMap(group -> group.open.stream()).toList());
     }
 
     /** Scans sequences and keeps the top ones. One thread at a time. */
@@ -45,8 +48,22 @@ public record NotableSequences(List<SequenceInfo> busiest, List<SequenceInfo> fu
             offerFull(info);
         }
 
-        public NotableSequences found() {
-            return new NotableSequences(busiest.list(), fullest.list());
+        /**
+         * @param open the candidates, in any order
+         */
+        public NotableSequences found(List<OpenNumbers> open) {
+            return new NotableSequences(
+                    busiest.list(),
+                    fullest.list(),
+                    open.stream()
+                            .sorted(
+                                    Comparator.comparingLong(
+                                            one ->
+                                                    one.oldestMillis() == 0
+                                                            ? Long.MAX_VALUE
+                                                            : one.oldestMillis()))
+                            .limit(MAX)
+                            .toList());
         }
     }
 

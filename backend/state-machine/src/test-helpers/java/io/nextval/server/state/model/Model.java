@@ -17,6 +17,7 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
 import io.nextval.server.command.NextByNameCommand;
@@ -50,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** Checks each answer against the manual, and the cluster's state against the answers so far. */
@@ -67,6 +69,7 @@ public final class Model {
     private final ModelCluster cluster;
     private final Map<String, ModelSequence> sequences = new TreeMap<>();
     private @Nullable ExpectedKey expectedKey;
+    private final List<ExpectedKey> expectedDocuments = new ArrayList<>();
 
     Model(ModelCluster cluster) {
         this.cluster = cluster;
@@ -116,6 +119,22 @@ public final class Model {
         expectedKey = new ExpectedKey(counter, key, number);
     }
 
+    /** Usually a key of this series. */
+    String someKey(String name, String series, SplittableRandom random) {
+        List<String> keys =
+                requireNonNull(sequences.get(name)).keys.keySet().stream()
+                        .filter(id -> id.get(0).equals(series))
+                        .map(id -> id.get(1))
+                        .toList();
+        int index = random.nextInt(keys.size() + 1);
+        return index < keys.size() ? keys.get(index) : "key 0";
+    }
+
+    /** The next command names a document by a text that was made from this counter and number. */
+    void expectDocument(CounterChoice counter, String text, long number) {
+        expectedDocuments.add(new ExpectedKey(counter, text, number));
+    }
+
     void created(String name, SequenceDefinition definition) {
         sequences.putIfAbsent(name, new ModelSequence(definition));
     }
@@ -136,6 +155,8 @@ public final class Model {
     void answered(String name, Command sent, Answer answer, boolean hadAccounts) {
         ExpectedKey added = expectedKey;
         expectedKey = null;
+        List<ExpectedKey> documents = List.copyOf(expectedDocuments);
+        expectedDocuments.clear();
         CounterChoice choice = CounterChoice.NONE;
         Command command = sent;
         for (Command inner = sent; inner != null; inner = ModelCluster.wrapped(inner)) {
@@ -171,8 +192,53 @@ public final class Model {
                 && added != null
                 && answer.equals(Answers.DONE)) {
             addKey(s, added.counter(), added.key(), added.number());
+        } else if (command instanceof EndDocumentsCommand end) {
+            ended(s, end, documents, sent, answer);
         } else if (!refused) {
             changed(name, s, choice, command, hadAccounts, answer);
+        }
+    }
+
+    private static void ended(
+            ModelSequence s,
+            EndDocumentsCommand end,
+            List<ExpectedKey> documents,
+            Command sent,
+            Answer answer) {
+        Account.State state = end.reason() == null ? Account.State.SETTLED : Account.State.VOID;
+        boolean byKey = end.by() == EndDocumentsCommand.By.KEY;
+        Granted count = values(answer);
+        boolean certain =
+                byKey
+                        && sent instanceof EndDocumentsCommand
+                        && s.definition.accounts()
+                        && !s.definition.loading();
+        long changed = 0;
+        for (ExpectedKey document : documents) {
+            KeptKey key = s.keys.get(List.of(document.counter().series(), document.key()));
+            certain =
+                    certain
+                            && key != null
+                            && !key.mayHaveExpired
+                            && s.peek(key.counter).accounts.get(key.number) == Account.State.OPEN;
+            if (count != null) {
+                Account.State before =
+                        byKey
+                                ? record(s.track(requireNonNull(key).counter), key.number, state)
+                                : record(
+                                        s.track(s.id(document.counter())),
+                                        document.number(),
+                                        state);
+                assertThat(before).isIn(null, Account.State.OPEN, state);
+                changed += before == state ? 0 : 1;
+            }
+        }
+        if (answer instanceof Answer.Rejected rejected) {
+            assertThat(!certain || NO_ROOM.contains(rejected.sqlState()))
+                    .as("open numbers of known keys were refused: %s", answer)
+                    .isTrue();
+        } else {
+            assertThat(requireNonNull(count).first()).isEqualTo(changed);
         }
     }
 

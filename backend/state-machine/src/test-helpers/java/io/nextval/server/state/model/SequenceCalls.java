@@ -1,5 +1,7 @@
 package io.nextval.server.state.model;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.server.command.AccountBatch;
 import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AddKeysCommand;
@@ -14,6 +16,7 @@ import io.nextval.server.command.CounterChoice;
 import io.nextval.server.command.CounterKeyCommand;
 import io.nextval.server.command.CreateSequenceCommand;
 import io.nextval.server.command.DropSequenceCommand;
+import io.nextval.server.command.EndDocumentsCommand;
 import io.nextval.server.command.EndNumbersCommand;
 import io.nextval.server.command.ForDatabaseCommand;
 import io.nextval.server.command.ForgetNumbersCommand;
@@ -42,7 +45,9 @@ import io.nextval.sql.statement.AlterCounters;
 import io.nextval.wire.Ticket;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 
 /** Generates the commands on one sequence. It looks at the state, so that most of them succeed. */
@@ -161,6 +166,8 @@ final class SequenceCalls {
             return new ReserveCommand(ticket, "public", name, count, 50);
         } else if (kind < 80 || (!d.accounts() && !choose.oneIn(8))) {
             return addKey(ticket, d);
+        } else if (kind < 85) {
+            return endDocuments(ticket, d);
         } else if (kind < 90) {
             return selected(
                     new EndNumbersCommand(
@@ -173,6 +180,40 @@ final class SequenceCalls {
             return selected(new ForgetNumbersCommand(ticket, "public", name, behind(d)));
         }
         return addAccount(ticket, d);
+    }
+
+    private Command endDocuments(Ticket ticket, SequenceDefinition d) {
+        EndDocumentsCommand.By by = choose.of(List.of(EndDocumentsCommand.By.values()));
+        List<EndDocumentsCommand.Document> documents = new ArrayList<>();
+        do {
+            long number = behind(d);
+            String text =
+                    switch (by) {
+                        case KEY -> model.someKey(name, counter.series(), random);
+                        case CODE ->
+                                Objects.requireNonNullElse(
+                                        d.numbering()
+                                                .codeIfKnown(
+                                                        counter.series(),
+                                                        counter.day(),
+                                                        counter.day(),
+                                                        number),
+                                        "?");
+                        case NUMBER -> Long.toString(number);
+                    };
+            boolean dated =
+                    by == EndDocumentsCommand.By.NUMBER
+                            || d.numbering().format().isEmpty()
+                            || choose.oneIn(3);
+            model.expectDocument(counter, text, number);
+            documents.add(
+                    new EndDocumentsCommand.Document(
+                            dated ? counter : new CounterChoice(counter.series(), Days.NONE),
+                            text));
+            select(requireNonNull(cluster.info(name)));
+        } while (choose.oneIn(4));
+        return new EndDocumentsCommand(
+                ticket, "public", name, by, documents, choose.oneIn(3) ? "it's void" : null);
     }
 
     private Command onSequence(Ticket ticket, SequenceInfo info) {

@@ -1,5 +1,7 @@
 package io.nextval.server.cli.console.result;
 
+import io.nextval.server.text.CsvText;
+
 import java.io.PrintWriter;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;

@@ -96,7 +96,10 @@ final class ApiErrors {
 
     /** What to do if nobody knows what came of it. */
     private static String advice(AuthorizedRequest request) {
-        if (!request.method().equals("POST")) {
+        String call = request.path().get(request.path().size() - 1);
+        if (!request.method().equals("POST")
+                || call.equals(AccountOperation.SETTLE)
+                || call.equals(AccountOperation.VOID)) {
             return "retry the request; it is idempotent";
         }
         return IdempotencyKey.isIn(request)

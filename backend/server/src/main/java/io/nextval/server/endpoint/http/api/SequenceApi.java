@@ -130,6 +130,10 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                     Map.of("POST", connection -> DrawOperation.run(connection, name, request));
             case "nextcode" ->
                     Map.of("POST", connection -> CodeOperation.draw(connection, name, request));
+            case AccountOperation.SETTLE, AccountOperation.VOID ->
+                    Map.of(
+                            "POST",
+                            connection -> AccountOperation.run(connection, name, call, request));
             case "peekcode" ->
                     Map.of("GET", connection -> CodeOperation.peek(connection, name, request));
             default -> Map.of();

@@ -55,8 +55,9 @@ paths:
           headers: &warning
             Nextval-Warning:
               description: >
-                Present if the key's number is void, or if a new counter skipped the margin of a
-                restore. A Display String (RFC 9651) with the parameter `sqlstate`.
+                Present if the key's number is void or belongs to another period, or if a new
+                counter skipped the margin of a restore.
+                A Display String (RFC 9651) with the parameter `sqlstate`.
               schema: { type: string }
           content:
             text/plain:
@@ -178,6 +179,119 @@ paths:
         "405": { $ref: "#/components/responses/method" }
         "409":
           description: No number is left, or the date is closed.
+          content: *problem
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
+        "503": { $ref: "#/components/responses/busy" }
+        "504": { $ref: "#/components/responses/unknown" }
+
+  /v1/sequences/{sequence}/settle:
+    parameters:
+      - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
+    post:
+      operationId: settle
+      summary: Records that a number is on a stored document.
+      description: Pass exactly one of `key`, `code` and `number`. A retry is safe.
+      parameters:
+        - $ref: "#/components/parameters/documentKey"
+        - $ref: "#/components/parameters/code"
+        - $ref: "#/components/parameters/number"
+        - $ref: "#/components/parameters/series"
+        - $ref: "#/components/parameters/onDate"
+      requestBody:
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              description: The same parameters.
+              additionalProperties: false
+              properties:
+                key: { type: string, minLength: 1 }
+                code: { type: string, minLength: 1 }
+                number: { $ref: "#/components/schemas/number" }
+                series: { type: string, minLength: 1 }
+                on_date: { type: string, format: date }
+      responses:
+        "200":
+          description: 1 if the call changed the account, and 0 if it repeats an earlier call.
+          headers: *warning
+          content: &changed
+            text/plain:
+              schema: { type: string, pattern: "^[01]\n$" }
+            application/json:
+              schema:
+                type: object
+                required: [changed]
+                additionalProperties: false
+                properties:
+                  changed: { $ref: "#/components/schemas/number" }
+                  warning:
+                    type: string
+                    description: The text of the Nextval-Warning header.
+        "400": { $ref: "#/components/responses/bad" }
+        "401": { $ref: "#/components/responses/login" }
+        "403": { $ref: "#/components/responses/forbidden" }
+        "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
+        "409":
+          description: The number is void or forgotten, or the sequence keeps no accounts.
+          content: *problem
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
+        "503": { $ref: "#/components/responses/busy" }
+        "504": { $ref: "#/components/responses/unknown" }
+
+  /v1/sequences/{sequence}/void:
+    parameters:
+      - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
+    post:
+      operationId: void
+      summary: Records that a number is not used, and why.
+      description: Pass exactly one of `key`, `code` and `number`. A retry is safe.
+      parameters:
+        - $ref: "#/components/parameters/documentKey"
+        - $ref: "#/components/parameters/code"
+        - $ref: "#/components/parameters/number"
+        - $ref: "#/components/parameters/series"
+        - $ref: "#/components/parameters/onDate"
+        - name: reason
+          in: query
+          description: Why the number is not used. Required, here or in the body.
+          schema: { type: string, minLength: 1 }
+      requestBody:
+        content:
+          application/x-www-form-urlencoded:
+            schema:
+              type: object
+              description: The same parameters.
+              additionalProperties: false
+              properties:
+                key: { type: string, minLength: 1 }
+                code: { type: string, minLength: 1 }
+                number: { $ref: "#/components/schemas/number" }
+                series: { type: string, minLength: 1 }
+                on_date: { type: string, format: date }
+                reason: { type: string, minLength: 1 }
+      responses:
+        "200":
+          description: 1 if the call changed the account, and 0 if it repeats an earlier call.
+          headers: *warning
+          content: *changed
+        "400": { $ref: "#/components/responses/bad" }
+        "401": { $ref: "#/components/responses/login" }
+        "403": { $ref: "#/components/responses/forbidden" }
+        "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
+        "409":
+          description: The number is settled or forgotten, or the sequence keeps no accounts.
           content: *problem
         "413": { $ref: "#/components/responses/largeBody" }
         "414": { $ref: "#/components/responses/longUrl" }
@@ -352,6 +466,21 @@ components:
         An idempotency key, such as a commit hash. The same key returns the same number, so a
         retry is safe. Keys expire after 30 days, unless the sequence sets KEEP KEYS.
       schema: { type: string, minLength: 1 }
+    documentKey:
+      name: key
+      in: query
+      description: The idempotency key with which the number was drawn.
+      schema: { type: string, minLength: 1 }
+    code:
+      name: code
+      in: query
+      description: The formatted number.
+      schema: { type: string, minLength: 1 }
+    number:
+      name: number
+      in: query
+      description: The bare number. A sequence with periods also needs `on_date`.
+      schema: { $ref: "#/components/schemas/number" }
     idempotencyKey:
       name: Idempotency-Key
       in: header

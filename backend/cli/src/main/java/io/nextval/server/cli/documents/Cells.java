@@ -1,4 +1,4 @@
-package io.nextval.server.cli.reconcile;
+package io.nextval.server.cli.documents;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +23,9 @@ final class Cells {
 
     /** A cell's value without the formula that kept it a text. */
     static String text(String cell) {
+        if (!cell.startsWith("=")) {
+            return cell;
+        }
         Matcher formula = FORMULA.matcher(cell);
         return formula.matches() ? formula.group(1) : cell;
     }

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.console.result;
+package io.nextval.server.text;
 
 /** Text in CSV that people open in a spreadsheet. */
 public final class CsvText {

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.importing;
+package io.nextval.server.cli.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package io.nextval.server.cli.importing;
+package io.nextval.server.cli.connect;
 
-import io.nextval.server.cli.connect.DriverJars;
 import io.nextval.server.config.StartupException;
 
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,7 @@ import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 
 /**
- * The database that {@code import} reads.
+ * A database that a command reads.
  *
  * @param url its JDBC URL
  * @param user null if the URL says it
@@ -36,8 +35,8 @@ public record SourceDatabase(
                     StartupException.EXIT_USAGE,
                     "bad URL '"
                             + shown()
-                            + "' for --from; it must be the JDBC URL of the source, such as"
-                            + " jdbc:postgresql://HOST/DATABASE, or a file with a dump of it");
+                            + "' for the source; it must be a JDBC URL such as"
+                            + " jdbc:postgresql://HOST/DATABASE, or a file");
         }
         Properties properties = new Properties();
         if (user != null) {

@@ -1,4 +1,4 @@
-package io.nextval.server.cli.reconcile;
+package io.nextval.server.cli.documents;
 
 import java.util.ArrayList;
 import java.util.List;

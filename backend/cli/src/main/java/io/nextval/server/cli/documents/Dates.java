@@ -1,6 +1,5 @@
-package io.nextval.server.cli.reconcile;
+package io.nextval.server.cli.documents;
 
-import io.nextval.server.cli.reconcile.CounterColumns.BadCell;
 import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.sql.Days;
 
@@ -46,21 +45,34 @@ final class Dates {
                     Pattern.compile(WEEKDAY + MONTH + "[-/. ]+" + DAY + "[-/, ]+" + YEAR));
 
     private static final Map<String, Integer> MONTHS = months();
+    private static final int CACHED_MAX = 10_000;
 
     /** The separators for which a cell proves that the day, or the month, comes first. */
     private final Set<String> dayFirst = new HashSet<>();
 
     private final Set<String> monthFirst = new HashSet<>();
 
-    Dates(List<String> column) {
-        for (String cell : new HashSet<>(column)) {
-            Matcher parts = YEAR_LAST.matcher(plain(cell));
-            if (parts.matches()) {
-                Integer byDay = day(parts.group(4), parts.group(3), parts.group(1));
-                Integer byMonth = day(parts.group(4), parts.group(1), parts.group(3));
-                if ((byDay == null) != (byMonth == null)) {
-                    (byDay == null ? monthFirst : dayFirst).add(parts.group(2));
-                }
+    /** Many rows have the same date. */
+    private final Set<String> seen = new HashSet<>();
+
+    private final Map<String, Integer> known = new HashMap<>();
+
+    /**
+     * Learns from a cell in which order the column has day and month. Call it for all cells first.
+     */
+    void observe(String cell) {
+        if (seen.size() == CACHED_MAX) {
+            seen.clear();
+        }
+        if (!seen.add(cell)) {
+            return;
+        }
+        Matcher parts = YEAR_LAST.matcher(plain(cell));
+        if (parts.matches()) {
+            Integer byDay = day(parts.group(4), parts.group(3), parts.group(1));
+            Integer byMonth = day(parts.group(4), parts.group(1), parts.group(3));
+            if ((byDay == null) != (byMonth == null)) {
+                (byDay == null ? monthFirst : dayFirst).add(parts.group(2));
             }
         }
     }
@@ -86,6 +98,17 @@ final class Dates {
 
     /** The date in a cell of the column; see {@link Days}. */
     int day(String cell) throws BadCell {
+        Integer day = known.get(cell);
+        if (day == null) {
+            day = parse(cell);
+            if (known.size() < CACHED_MAX) {
+                known.put(cell, day);
+            }
+        }
+        return day;
+    }
+
+    private int parse(String cell) throws BadCell {
         String text = plain(cell);
         Matcher parts = YEAR_LAST.matcher(text);
         Integer day = parts.matches() ? yearLast(cell, parts) : otherSpelling(text);

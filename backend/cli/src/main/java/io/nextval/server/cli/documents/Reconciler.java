@@ -1,4 +1,4 @@
-package io.nextval.server.cli.reconcile;
+package io.nextval.server.cli.documents;
 
 import io.nextval.jdbc.SqlErrorDetail;
 import io.nextval.server.cli.backup.CounterPages;
@@ -11,7 +11,7 @@ import io.nextval.server.command.AccountEntry;
 import io.nextval.server.command.AdvanceCountersCommand;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.monitoring.instruments.LogText;
-import io.nextval.server.state.CounterKeys;
+import io.nextval.server.state.view.Account;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.QualifiedName;
@@ -51,7 +51,7 @@ public final class Reconciler {
     private final Numbering numbering;
 
     /** The pairs of each counter, in the order of the sequence. */
-    private final Map<CounterChoice, List<Pair>> pairs = new LinkedHashMap<>();
+    private final Map<CounterChoice, List<Document>> pairs = new LinkedHashMap<>();
 
     /** Counters that a restore did not know, at the end of the margin that they skip. */
     private final List<AdvanceCounters.Position> newCounters = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class Reconciler {
     /** Counters that CLOSE has freed; they take keys, but no accounts. */
     private final Set<CounterChoice> freed = new HashSet<>();
 
-    private final List<Pair> unknown = new ArrayList<>();
+    private final List<Document> unknown = new ArrayList<>();
     private final List<String> conflicts = new ArrayList<>();
 
     /**
@@ -73,14 +73,14 @@ public final class Reconciler {
     }
 
     /** The conflicts, in words; if there are none, {@link #load} may follow. Changes nothing. */
-    public List<String> check(List<Pair> all) throws SQLException, IOException {
-        Comparator<Pair> ascending = Comparator.comparingLong(Pair::number);
-        Map<String, Map<String, Pair>> bySeriesAndKey = new HashMap<>();
-        for (Pair pair :
+    public List<String> check(List<Document> all) throws SQLException, IOException {
+        Comparator<Document> ascending = Comparator.comparingLong(Document::number);
+        Map<String, Map<String, Document>> bySeriesAndKey = new HashMap<>();
+        for (Document pair :
                 all.stream()
                         .sorted(definition.increment() > 0 ? ascending : ascending.reversed())
                         .toList()) {
-            Pair sameKey =
+            Document sameKey =
                     bySeriesAndKey
                             .computeIfAbsent(pair.series(), series -> new HashMap<>())
                             .putIfAbsent(pair.key(), pair);
@@ -97,6 +97,13 @@ public final class Reconciler {
                                 + sameKey.line()
                                 + " gives the key the date "
                                 + Days.text(sameKey.day()));
+            } else if (sameKey.state() != pair.state()) {
+                conflict(
+                        pair,
+                        "line "
+                                + sameKey.line()
+                                + " says that the number is "
+                                + sameKey.state().word());
             }
         }
         checkKeys();
@@ -112,8 +119,8 @@ public final class Reconciler {
         return conflicts;
     }
 
-    private void add(Pair pair) {
-        List<Pair> ofCounter =
+    private void add(Document pair) {
+        List<Document> ofCounter =
                 pairs.computeIfAbsent(counterOf(pair), counter -> new ArrayList<>(1));
         if (!ofCounter.isEmpty() && last(ofCounter).number() == pair.number()) {
             conflict(pair, "line " + last(ofCounter).line() + " gives the number another key");
@@ -122,35 +129,32 @@ public final class Reconciler {
         }
     }
 
-    private static Pair last(List<Pair> some) {
+    private static Document last(List<Document> some) {
         return some.get(some.size() - 1);
     }
 
-    private CounterChoice counterOf(Pair pair) {
+    private CounterChoice counterOf(Document pair) {
         return new CounterChoice(
                 pair.series(), CounterPositions.dayOfCounter(numbering, pair.day()));
     }
 
     /** Whether another date selects the pair's counter too, and prints its number alike. */
-    private boolean isSameText(Pair pair, int day) {
+    private boolean isSameText(Document pair, int day) {
         return day == pair.day()
                 || (numbering.periodStart(day) == numbering.periodStart(pair.day())
                         && Objects.equals(code(pair, day), code(pair, pair.day())));
     }
 
-    private @Nullable String code(Pair pair, int day) {
+    private @Nullable String code(Document pair, int day) {
         return numbering.codeIfKnown(pair.series(), numbering.periodStart(day), day, pair.number());
     }
 
-    private PackedKey keyOf(Pair pair) {
-        long tag =
-                numbering.hasCounters()
-                        ? CounterKeys.tag(CounterKeys.key(pair.series(), Days.NONE), pair.day())
-                        : 0;
-        return new PackedKey(CounterKeys.keyId(pair.series(), pair.key()), pair.number(), tag);
+    private PackedKey keyOf(Document pair) {
+        return PackedKey.of(
+                numbering.hasCounters(), pair.series(), pair.key(), pair.day(), pair.number());
     }
 
-    private void conflict(Pair pair, String why) {
+    private void conflict(Document pair, String why) {
         conflicts.add(
                 "line "
                         + pair.line()
@@ -165,8 +169,8 @@ public final class Reconciler {
     private void checkKeys() throws SQLException, IOException {
         KeyIndex known =
                 KeyIndex.of(cluster, name::equals).getOrDefault(name, new KeyIndex(numbering));
-        for (List<Pair> ofCounter : pairs.values()) {
-            for (Pair pair : ofCounter) {
+        for (List<Document> ofCounter : pairs.values()) {
+            for (Document pair : ofCounter) {
                 PackedKey key = keyOf(pair);
                 PackedKey had = known.find(key.hash());
                 if (had != null && had.number() != pair.number()) {
@@ -188,7 +192,7 @@ public final class Reconciler {
     }
 
     private void checkStart() {
-        for (Pair pair : unknown) {
+        for (Document pair : unknown) {
             if (!definition.cycle()
                     && Long.compare(pair.number(), definition.start())
                                     * Long.signum(definition.increment())
@@ -208,7 +212,7 @@ public final class Reconciler {
     }
 
     private void checkPosition() throws SQLException {
-        Pair furthest = last(Objects.requireNonNull(pairs.get(CounterChoice.NONE)));
+        Document furthest = last(Objects.requireNonNull(pairs.get(CounterChoice.NONE)));
         try (java.sql.Statement statement = cluster.createStatement();
                 ResultSet row =
                         statement.executeQuery(
@@ -220,12 +224,12 @@ public final class Reconciler {
         }
     }
 
-    private boolean isAhead(Pair pair, long lastValue, boolean called) {
+    private boolean isAhead(Document pair, long lastValue, boolean called) {
         int order = Long.compare(pair.number(), lastValue) * Long.signum(definition.increment());
         return order > 0 || (order == 0 && !called);
     }
 
-    private void conflictAhead(Pair pair) {
+    private void conflictAhead(Document pair) {
         conflict(
                 pair,
                 "the sequence would issue this number again; if it is right, first run SELECT advance("
@@ -268,7 +272,7 @@ public final class Reconciler {
 
     private void checkCounter(
             CounterChoice counter,
-            Pair furthest,
+            Document furthest,
             AdvanceCounters.@Nullable Position stored,
             CounterSettings settings) {
         boolean closed = settings.isPeriodClosed(numbering, counter.day());
@@ -334,12 +338,12 @@ public final class Reconciler {
                 execute(sql);
             }
         }
-        List<Pair> withoutAccount =
+        List<Document> withoutAccount =
                 unknown.stream()
                         .filter(pair -> !definition.accounts() || freed.contains(counterOf(pair)))
                         .toList();
         for (int from = 0; from < withoutAccount.size(); from += KEYS_AT_ONCE) {
-            List<Pair> some =
+            List<Document> some =
                     withoutAccount.subList(
                             from, Math.min(withoutAccount.size(), from + KEYS_AT_ONCE));
             for (String packed : PackedKey.pack(some.stream().map(this::keyOf).toList())) {
@@ -349,18 +353,15 @@ public final class Reconciler {
     }
 
     private List<String> accounts(CounterChoice counter, boolean checkOnly) {
-        List<Pair> some =
+        List<Document> some =
                 freed.contains(counter) ? List.of() : Objects.requireNonNull(pairs.get(counter));
-        return new AccountBatch(
-                        checkOnly,
-                        counter,
-                        some.stream()
-                                .map(
-                                        pair ->
-                                                AccountEntry.stored(pair.number(), pair.key())
-                                                        .on(pair.day()))
-                                .toList())
-                .pack();
+        return new AccountBatch(checkOnly, counter, some.stream().map(this::entry).toList()).pack();
+    }
+
+    private AccountEntry entry(Document document) {
+        return document.state() == Account.State.SETTLED
+                ? AccountEntry.stored(document.number(), document.key()).on(document.day())
+                : document.entry(System.currentTimeMillis());
     }
 
     private void execute(String sql) throws SQLException {

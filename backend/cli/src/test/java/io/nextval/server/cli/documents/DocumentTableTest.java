@@ -1,4 +1,4 @@
-package io.nextval.server.cli.reconcile;
+package io.nextval.server.cli.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,16 +17,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
 @Timeout(60)
-final class PairFileTest {
+final class DocumentTableTest {
     private static List<String> read(String csv) throws IOException {
-        return new PairFile("f.csv", null, null)
-                .read(new BufferedReader(new StringReader(csv))).stream()
-                        .map(pair -> pair.key() + "=" + pair.number())
-                        .toList();
+        return documents(csv, Numbering.NONE).stream()
+                .map(row -> row.key() + "=" + row.number())
+                .toList();
+    }
+
+    private static List<Document> documents(String csv, Numbering numbering) throws IOException {
+        List<Document> documents = new ArrayList<>();
+        try (DocumentTable table = new DocumentTable("f.csv", DocumentColumns.USUAL, true)) {
+            table.read(new BufferedReader(new StringReader(csv)));
+            table.resolve(numbering, documents::add);
+        }
+        return documents;
     }
 
     @ParameterizedTest
@@ -77,9 +86,8 @@ final class PairFileTest {
         for (String cell : cells.split("~", -1)) {
             csv.append("k;1;").append(cell).append('\n');
         }
-        PairFile file = new PairFile("f.csv", null, null);
-        file.read(new BufferedReader(new StringReader(csv.toString())));
-        return file.resolve(new Numbering(false, Numbering.Per.YEAR, 1, "", "")).stream()
+        return documents(csv.toString(), new Numbering(false, Numbering.Per.YEAR, 1, "", ""))
+                .stream()
                 .map(pair -> Days.text(pair.day()))
                 .toList();
     }
@@ -141,7 +149,7 @@ final class PairFileTest {
 
     @Test
     void anyTextIsReadOrRefusedWithItsName() throws IOException {
-        Random random = new Random(Seed.next("PairFileTest"));
+        Random random = new Random(Seed.next("DocumentTableTest"));
         List<String> parts =
                 List.of(
                         "a", "1", "000", ",", ";", "\t", "\"", "\n", "\r", "=", ".", " ", "key",

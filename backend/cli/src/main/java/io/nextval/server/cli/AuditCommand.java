@@ -1,0 +1,253 @@
+package io.nextval.server.cli;
+
+import io.nextval.server.cli.audit.Audit;
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.backup.PrivateFile;
+import io.nextval.server.cli.documents.DocumentColumns;
+import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.monitoring.report.AuditReport;
+import io.nextval.server.monitoring.report.ReportFormat;
+import io.nextval.server.monitoring.report.ReportScope;
+import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlException;
+
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code nextval audit}: prints the auditor's report, and compares it with an application's
+ * documents.
+ */
+@Command(
+        name = "audit",
+        description = {
+            "Print the auditor's report on a sequence with accounts.",
+            "The report has totals by series and period, and explains each open, void and"
+                    + " skipped number. With --documents, it also compares the accounts with the"
+                    + " application's rows. Requires USAGE or SELECT on the sequence."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:The report is complete, and has no discrepancy.",
+            "1:There are discrepancies, or a request to the cluster failed.",
+            "2:Invalid arguments, an unknown sequence, or unreadable documents.",
+            ConnectionOptions.EXIT_HELP
+        })
+final class AuditCommand implements Callable<Integer> {
+    private final Streams streams;
+    private final Map<String, String> environment;
+
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
+    @Mixin private PasswordOptions passwords = new PasswordOptions();
+
+    @Option(
+            names = "--sequence",
+            required = true,
+            paramLabel = "NAME",
+            description = "Name of the sequence, in SQL syntax.")
+    private String sequence = "";
+
+    @Option(names = "--series", paramLabel = "NAME", description = "Report only this series.")
+    private String series = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "DATE",
+            description = "Report only numbers of this date or later, as in 2026-04-01.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--to",
+            paramLabel = "DATE",
+            description = "Report only numbers of this date or earlier.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--time-zone",
+            paramLabel = "NAME",
+            description =
+                    "Zone of the times in the report, and of the date of a number without"
+                            + " on_date. Default: the sequence's TIME ZONE, or UTC.")
+    private @Nullable String zone;
+
+    @Option(names = "--all", description = "List the settled numbers too.")
+    private boolean all;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "text, csv or html. Default: by the extension of --output, or text.")
+    private @Nullable ReportFormat format;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Write to FILE, readable only by you. Default: standard output.")
+    private @Nullable Path output;
+
+    @Option(
+            names = "--documents",
+            paramLabel = "SOURCE",
+            description =
+                    "Compare with a CSV file, - for standard input, or a JDBC URL with"
+                            + " --query. Repeat it for each database that has such documents.")
+    private List<String> documents = new ArrayList<>();
+
+    @Option(
+            names = "--open-minutes",
+            paramLabel = "N",
+            description =
+                    "With --documents, a number that has been open for N minutes is a"
+                            + " discrepancy. Default: 60.")
+    private int openMinutes = 60;
+
+    @Mixin private ColumnOptions columns = new ColumnOptions();
+    @Mixin private DatabaseOptions database = new DatabaseOptions();
+
+    AuditCommand(Streams streams, Map<String, String> environment) {
+        this.streams = streams;
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        String problem = output == null ? "" : PrivateFile.problem(output);
+        if (!problem.isEmpty()) {
+            throw DatabaseOptions.usage("cannot write to " + output + ": " + problem);
+        } else if (openMinutes < 0) {
+            throw DatabaseOptions.usage(
+                    "bad value '" + openMinutes + "' for --open-minutes; allowed: 0 or more");
+        }
+        DocumentColumns named = columns.columns();
+        List<DocumentSource> sources =
+                database.sources(documents, columns.query(), streams, environment);
+        try (Connection cluster =
+                connection.connect(
+                        passwords.get("Password: ", streams, environment), environment)) {
+            QualifiedName name =
+                    DatabaseOptions.sequence(sequence, cluster.getSchema(), "--sequence");
+            SequenceDefinition definition = definition(cluster, name);
+            try (Audit audit =
+                    new Audit(
+                            cluster,
+                            definition,
+                            scope(name, definition.numbering()),
+                            Duration.ofMinutes(openMinutes),
+                            streams)) {
+                AuditReport report = audit.run(sources, named);
+                write(report, audit.now());
+                if (report.discrepancyCount() > 0) {
+                    streams.err().println("nextval: discrepancies: " + report.discrepancyCount());
+                }
+                return report.discrepancyCount() == 0 ? 0 : StartupException.EXIT_FAILURE;
+            }
+        } catch (SQLException e) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "the audit is incomplete: " + e.getMessage() + " (" + e.getSQLState() + ")",
+                    e);
+        }
+    }
+
+    private static SequenceDefinition definition(Connection cluster, QualifiedName name)
+            throws SQLException {
+        SequenceDefinition definition = Definitions.of(cluster, name);
+        if (definition == null) {
+            throw DatabaseOptions.usage("there is no sequence " + name.toSql());
+        } else if (!definition.accounts()) {
+            throw DatabaseOptions.usage(
+                    "sequence "
+                            + name.toSql()
+                            + " keeps no accounts, so there is nothing to report; ALTER SEQUENCE "
+                            + name.toSql()
+                            + " WITH ACCOUNTS starts them");
+        }
+        // Without the privilege, the views are empty, which would look like a clean report.
+        try (PreparedStatement query =
+                cluster.prepareStatement("SELECT has_sequence_privilege(?, 'USAGE, SELECT')")) {
+            query.setString(1, name.toSql());
+            try (ResultSet row = query.executeQuery()) {
+                if (!row.next() || !row.getBoolean(1)) {
+                    throw new StartupException(
+                            StartupException.EXIT_FAILURE,
+                            "the audit requires USAGE or SELECT on sequence " + name.toSql());
+                }
+            }
+        }
+        return definition;
+    }
+
+    private ReportScope scope(QualifiedName name, Numbering numbering) {
+        int first = day(from, "--from");
+        int last = day(to, "--to");
+        if (last != Days.NONE && last < first) {
+            throw DatabaseOptions.usage("--to is before --from");
+        } else if (!series.isEmpty() && !numbering.series()) {
+            throw DatabaseOptions.usage("the sequence has no series; omit --series");
+        }
+        String id = zone != null ? zone : numbering.zone().isEmpty() ? "UTC" : numbering.zone();
+        try {
+            return new ReportScope(name, numbering, series, first, last, ZoneId.of(id), all);
+        } catch (DateTimeException e) {
+            throw DatabaseOptions.usage(
+                    "unknown time zone '"
+                            + id
+                            + "'; give --time-zone a name such as Europe/Berlin");
+        }
+    }
+
+    private static int day(@Nullable String text, String option) {
+        try {
+            return text == null ? Days.NONE : Days.parse(text, option, 0);
+        } catch (SqlException e) {
+            throw DatabaseOptions.usage(e.getMessage() + "; write it as 2026-03-31");
+        }
+    }
+
+    private void write(AuditReport report, Instant now) throws SQLException, IOException {
+        String file = String.valueOf(output).toLowerCase(Locale.ROOT);
+        ReportFormat chosen =
+                format != null
+                        ? format
+                        : file.endsWith(".csv")
+                                ? ReportFormat.CSV
+                                : file.endsWith(".html") || file.endsWith(".htm")
+                                        ? ReportFormat.HTML
+                                        : ReportFormat.TEXT;
+        if (output != null) {
+            PrivateFile.write(output, out -> report.write(chosen, now, out));
+            return;
+        }
+        report.write(chosen, now, new BufferedWriter(streams.out()));
+        if (streams.out().checkError()) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "the report is incomplete: standard output is closed or full");
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package io.nextval.server.cli.audit;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.server.cli.backup.DumpPages;
+import io.nextval.server.monitoring.report.ReportScope;
+import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.state.Grid;
+import io.nextval.server.state.view.Account;
+import io.nextval.sql.Days;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlState;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Reads the accounts of one sequence from the views, in no particular order. Small counters share a
+ * query, and a large one takes several. Requires USAGE or SELECT. One thread.
+ */
+final class AccountReader {
+    private static final int BATCH_ACCOUNTS = 10_000;
+    private static final String OF_SEQUENCE = " WHERE sequence_schema = ? AND sequence_name = ?";
+    private static final String SELECT =
+            "SELECT series, period_start, number, last_number, count, state, key, code, on_date, drawn_by, drawn_at, ended_by, ended_at, reason FROM nextval.numbers";
+
+    private final Connection cluster;
+    private final DumpPages pages;
+    private final SequenceDefinition definition;
+    private final ReportScope scope;
+    private final Consumer<ReportedAccount> to;
+
+    /** The last number whose account was forgotten, for the counters that have one. */
+    private final Map<List<Object>, Long> forgotten = new HashMap<>();
+
+    /** The counters of closed periods that still have accounts. */
+    private final Set<List<Object>> closed = new HashSet<>();
+
+    private int closedBefore = Days.NONE;
+
+    private record Counter(String series, long accounts, @Nullable Long forgotten) {}
+
+    AccountReader(
+            Connection cluster,
+            SequenceDefinition definition,
+            ReportScope scope,
+            Consumer<ReportedAccount> to) {
+        this.cluster = cluster;
+        this.pages = new DumpPages(cluster);
+        this.definition = definition;
+        this.scope = scope;
+        this.to = to;
+    }
+
+    /** Reads the accounts of all counters in the scope. */
+    void read() throws SQLException {
+        if (!definition.numbering().hasCounters()) {
+            readCounter("", Days.NONE);
+            for (Optional<Long> upTo :
+                    query(
+                            "SELECT forgotten_up_to FROM nextval.sequence_usage WHERE schema = ? AND name = ?",
+                            row -> Optional.ofNullable(row.getObject(1, Long.class)))) {
+                upTo.ifPresent(number -> forgotten.put(List.of("", Days.NONE), number));
+            }
+            return;
+        }
+        closedBefore =
+                query(
+                                "SELECT closed_before FROM nextval.sequences WHERE schema = ? AND name = ?",
+                                row -> day(row, 1))
+                        .stream()
+                        .findFirst()
+                        .orElse(Days.NONE);
+        for (int period :
+                query(
+                        "SELECT DISTINCT period_start FROM nextval.series" + OF_SEQUENCE,
+                        row -> day(row, 1))) {
+            if (scope.includesCounter(scope.series(), period)) {
+                readPeriod(period);
+            }
+        }
+    }
+
+    /** Whether the sequence has deleted the account of a number, after it was settled or voided. */
+    boolean isForgotten(String series, int period, long number) {
+        Long upTo = forgotten.get(List.of(series, period));
+        // A counter of a closed period is freed with its last account.
+        return upTo == null
+                ? isClosed(period) && !closed.contains(List.of(series, period))
+                : definition.increment() > 0 ? number <= upTo : number >= upTo;
+    }
+
+    boolean hasForgotten() {
+        return !forgotten.isEmpty();
+    }
+
+    private boolean isClosed(int period) {
+        return period != Days.NONE && definition.numbering().periodEnd(period) < closedBefore;
+    }
+
+    private void readPeriod(int period) throws SQLException {
+        boolean all = definition.numbering().series() && scope.series().isEmpty();
+        String sql =
+                "SELECT series, accounts, forgotten_up_to FROM nextval.series"
+                        + OF_SEQUENCE
+                        + inPeriod(period)
+                        + (all ? " AND series > ?" : isSeries(scope.series()))
+                        + " ORDER BY series LIMIT ?";
+        String after = scope.series();
+        List<Counter> page;
+        do {
+            page =
+                    pages.page(
+                            sql,
+                            row ->
+                                    new Counter(
+                                            text(row, 1),
+                                            row.getLong(2),
+                                            row.getObject(3, Long.class)),
+                            all || !after.isEmpty() ? arguments(after) : arguments());
+            readCounters(page, period);
+            after = page.isEmpty() ? "" : page.get(page.size() - 1).series();
+        } while (all && !page.isEmpty());
+    }
+
+    private void readCounters(List<Counter> counters, int period) throws SQLException {
+        int from = 0;
+        long accounts = 0;
+        for (int i = 0; i < counters.size(); i++) {
+            accounts += counters.get(i).accounts();
+            if (i + 1 == counters.size()
+                    || accounts + counters.get(i + 1).accounts() > BATCH_ACCOUNTS) {
+                readTogether(counters.subList(from, i + 1), period);
+                from = i + 1;
+                accounts = 0;
+            }
+            if (isClosed(period)) {
+                closed.add(List.of(counters.get(i).series(), period));
+            }
+            Long upTo = counters.get(i).forgotten();
+            if (upTo != null) {
+                forgotten.put(List.of(counters.get(i).series(), period), upTo);
+            }
+        }
+    }
+
+    private void readTogether(List<Counter> counters, int period) throws SQLException {
+        if (counters.size() == 1) {
+            readCounter(counters.get(0).series(), period);
+            return;
+        }
+        List<ReportedAccount> accounts;
+        try {
+            accounts =
+                    query(
+                            SELECT
+                                    + OF_SEQUENCE
+                                    + inPeriod(period)
+                                    + " AND series >= ? AND series <= ?",
+                            AccountReader::account,
+                            counters.get(0).series(),
+                            counters.get(counters.size() - 1).series());
+        } catch (SQLException e) {
+            if (!SqlState.PROGRAM_LIMIT.equals(e.getSQLState())) {
+                throw e;
+            }
+            readTogether(counters.subList(0, counters.size() / 2), period);
+            readTogether(counters.subList(counters.size() / 2, counters.size()), period);
+            return;
+        }
+        accounts.forEach(to);
+    }
+
+    private void readCounter(String series, int period) throws SQLException {
+        boolean up = definition.increment() > 0;
+        String sql =
+                SELECT
+                        + OF_SEQUENCE
+                        + inPeriod(period)
+                        + isSeries(series)
+                        + (up
+                                ? " AND number >= ? ORDER BY number"
+                                : " AND number <= ? ORDER BY number DESC")
+                        + " LIMIT ?";
+        Long from = up ? Long.MIN_VALUE : Long.MAX_VALUE;
+        while (from != null) {
+            List<ReportedAccount> page =
+                    pages.page(
+                            sql,
+                            AccountReader::account,
+                            series.isEmpty() ? arguments(from) : arguments(series, from));
+            page.forEach(to);
+            from =
+                    page.size() < pages.rowsMax()
+                            ? null
+                            : new Grid(from, up ? 1 : -1).after(page.get(page.size() - 1).last());
+        }
+    }
+
+    private static String inPeriod(int period) {
+        return period == Days.NONE ? "" : " AND period_start = '" + Days.text(period) + "'";
+    }
+
+    private static String isSeries(String series) {
+        return series.isEmpty() ? "" : " AND series = ?";
+    }
+
+    private Object[] arguments(Object... more) {
+        return Stream.concat(
+                        Stream.of(
+                                requireNonNull(scope.sequence().schema()), scope.sequence().name()),
+                        Stream.of(more))
+                .toArray();
+    }
+
+    private <T> List<T> query(String sql, DumpPages.RowReader<T> reader, Object... more)
+            throws SQLException {
+        try (PreparedStatement query = cluster.prepareStatement(sql)) {
+            Object[] arguments = arguments(more);
+            for (int i = 0; i < arguments.length; i++) {
+                query.setObject(i + 1, arguments[i]);
+            }
+            List<T> all = new ArrayList<>();
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    all.add(reader.read(rows));
+                }
+            }
+            return all;
+        }
+    }
+
+    private static ReportedAccount account(ResultSet row) throws SQLException {
+        return new ReportedAccount(
+                text(row, 1),
+                day(row, 2),
+                row.getLong(3),
+                row.getLong(4),
+                row.getLong(5),
+                Account.State.valueOf(row.getString(6).toUpperCase(Locale.ROOT)),
+                text(row, 7),
+                text(row, 8),
+                day(row, 9),
+                text(row, 10),
+                millis(row, 11),
+                text(row, 12),
+                millis(row, 13),
+                text(row, 14));
+    }
+
+    private static String text(ResultSet row, int column) throws SQLException {
+        return Objects.requireNonNullElse(row.getString(column), "");
+    }
+
+    private static int day(ResultSet row, int column) throws SQLException {
+        LocalDate date = row.getObject(column, LocalDate.class);
+        return date == null ? Days.NONE : Days.of(date);
+    }
+
+    static long millis(ResultSet row, int column) throws SQLException {
+        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
+        return time == null ? 0 : time.toInstant().toEpochMilli();
+    }
+}

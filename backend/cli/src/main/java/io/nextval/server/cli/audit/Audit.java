@@ -1,0 +1,237 @@
+package io.nextval.server.cli.audit;
+
+import io.nextval.server.cli.backup.Definitions;
+import io.nextval.server.cli.console.ProgressBar;
+import io.nextval.server.cli.documents.Document;
+import io.nextval.server.cli.documents.DocumentColumns;
+import io.nextval.server.cli.documents.DocumentJoin;
+import io.nextval.server.cli.documents.DocumentSource;
+import io.nextval.server.cli.documents.DocumentTable;
+import io.nextval.server.cli.spill.Codec;
+import io.nextval.server.cli.spill.SpillFile;
+import io.nextval.server.cli.terminal.Streams;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.monitoring.report.AuditReport;
+import io.nextval.server.monitoring.report.ReportScope;
+import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.monitoring.report.RowStore;
+import io.nextval.sql.Days;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * One run of {@code nextval audit}. One thread.
+ *
+ * <p>Applications may keep working meanwhile. The documents are read before the accounts, so each
+ * document's number has been drawn by then. A number is settled only after its commit, so one that
+ * was settled before the audit began must be among the documents.
+ */
+public final class Audit implements Closeable {
+    private final Connection cluster;
+    private final SequenceDefinition definition;
+    private final ReportScope scope;
+    private final Duration openLimit;
+    private final Streams streams;
+    private final List<SpillFile<List<String>>> tables = new ArrayList<>();
+    private final AuditReport report;
+    private final DocumentJoin join;
+    private long documents;
+    private long accounts;
+
+    /**
+     * @param openLimit the age from which an open number is a discrepancy
+     */
+    public Audit(
+            Connection cluster,
+            SequenceDefinition definition,
+            ReportScope scope,
+            Duration openLimit,
+            Streams streams) {
+        this.cluster = cluster;
+        this.definition = definition;
+        this.scope = scope;
+        this.openLimit = openLimit;
+        this.streams = streams;
+        this.report = new AuditReport(scope, this::newTable);
+        this.join = new DocumentJoin(definition);
+    }
+
+    private RowStore newTable() {
+        SpillFile<List<String>> rows = new SpillFile<>(Codec.ROW);
+        tables.add(rows);
+        return new RowStore() {
+            @Override
+            public void add(List<String> row) {
+                rows.add(row);
+            }
+
+            @Override
+            public Iterator<List<String>> iterator() {
+                return rows.iterator();
+            }
+        };
+    }
+
+    /**
+     * Builds the report, which is valid until this object is closed. Without sources, it compares
+     * nothing.
+     */
+    public AuditReport run(List<DocumentSource> sources, DocumentColumns columns)
+            throws SQLException, IOException {
+        long beganMillis = now().toEpochMilli();
+        for (DocumentSource source : sources) {
+            read(source, columns);
+        }
+        ProgressBar bar = bar("accounts");
+        AccountReader reader =
+                new AccountReader(
+                        cluster,
+                        definition,
+                        scope,
+                        account -> {
+                            join.add(account);
+                            bar.update(++accounts);
+                        });
+        try {
+            reader.read();
+        } finally {
+            bar.clear();
+        }
+        if (!definition.equals(Definitions.of(cluster, scope.sequence()))) {
+            throw new StartupException(
+                    StartupException.EXIT_FAILURE,
+                    "the sequence was renamed, altered or dropped during the audit; run the command again");
+        }
+        ProgressBar compared = new ProgressBar(terminal(), "accounts checked", accounts);
+        Comparison comparison =
+                new Comparison(
+                        report,
+                        scope,
+                        join,
+                        reader,
+                        beganMillis,
+                        beganMillis - openLimit.toMillis());
+        join.visit(
+                new DocumentJoin.Visitor() {
+                    private long done;
+
+                    @Override
+                    public void account(ReportedAccount account, boolean hasDocument) {
+                        report.add(account);
+                        compared.update(++done);
+                        if (!sources.isEmpty()) {
+                            comparison.account(account, hasDocument);
+                        }
+                    }
+
+                    @Override
+                    public void document(Document document, @Nullable ReportedAccount account) {
+                        comparison.document(document, account);
+                    }
+
+                    @Override
+                    public void duplicate(Document document, Document first) {
+                        comparison.duplicate(document, first);
+                    }
+                });
+        compared.clear();
+        if (reader.hasForgotten()) {
+            report.note(
+                    "Accounts that were deleted with forget() are not reported, and their documents are not checked.");
+        }
+        if (!sources.isEmpty()) {
+            report.compared(
+                    String.format(
+                            Locale.ROOT,
+                            "Compared with %s. Documents: %,d; discrepancies: %,d.",
+                            sources.stream()
+                                    .map(DocumentSource::name)
+                                    .collect(Collectors.joining(", ")),
+                            documents,
+                            report.discrepancyCount()));
+        }
+        return report;
+    }
+
+    private void read(DocumentSource source, DocumentColumns columns) throws IOException {
+        ProgressBar bar = bar("documents");
+        try (DocumentTable table = new DocumentTable(source.name(), columns, false)) {
+            table.onProgress(bar::update);
+            try {
+                source.readInto(table);
+            } finally {
+                bar.clear();
+            }
+            table.warnings(scope.numbering()).forEach(streams.err()::println);
+            table.resolve(
+                    scope.numbering(),
+                    new DocumentTable.Sink() {
+                        @Override
+                        public void document(Document document) {
+                            if (scope.includesCounter(document.series(), join.period(document))) {
+                                documents++;
+                                join.add(document);
+                            }
+                        }
+
+                        @Override
+                        public boolean foreignCode(
+                                String where, String series, String code, String key) {
+                            if (scope.includesCounter(
+                                    series.isEmpty() ? scope.series() : series, Days.NONE)) {
+                                documents++;
+                                report.addDiscrepancy(
+                                        Comparison.NO_ACCOUNT,
+                                        series,
+                                        Days.NONE,
+                                        null,
+                                        code,
+                                        key,
+                                        where + ": the sequence gives no number this text");
+                            }
+                            return true;
+                        }
+                    });
+        }
+    }
+
+    private ProgressBar bar(String unit) {
+        return new ProgressBar(terminal(), unit, -1);
+    }
+
+    private PrintWriter terminal() {
+        return streams.errTerminal() ? streams.err() : new PrintWriter(Writer.nullWriter());
+    }
+
+    /** The cluster's time, with which the times in the accounts compare. */
+    public Instant now() throws SQLException {
+        try (Statement statement = cluster.createStatement();
+                ResultSet row = statement.executeQuery("SELECT now() FROM nextval.placement")) {
+            row.next();
+            return Instant.ofEpochMilli(AccountReader.millis(row, 1));
+        }
+    }
+
+    @Override
+    public void close() {
+        join.close();
+        tables.forEach(SpillFile::close);
+    }
+}

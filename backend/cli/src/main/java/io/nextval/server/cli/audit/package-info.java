@@ -1,0 +1,5 @@
+/** {@code nextval audit}: reads the accounts of a sequence, and reports them. */
+@NullMarked
+package io.nextval.server.cli.audit;
+
+import org.jspecify.annotations.NullMarked;

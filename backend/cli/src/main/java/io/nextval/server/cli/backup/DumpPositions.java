@@ -1,0 +1,194 @@
+package io.nextval.server.cli.backup;
+
+import io.nextval.server.text.TextFile;
+import io.nextval.sql.Days;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.statement.AdvanceCounters;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The exact positions and the rates in a dump. Its statements include a margin, so that any way to
+ * load them is safe; a restore takes that margin off again, and chooses its own.
+ *
+ * <p>A position is usually that of the statement less the margin. Comments at the end of the dump
+ * have the others, and the rates. Only the last such block counts, and only if the dump's header
+ * announces it, so a line inside a user's text cannot pass for a position.
+ */
+public final class DumpPositions {
+    /** In the header, and again before the block. */
+    static final String MARK = "-- Exact positions and rates are at the end of the dump.";
+
+    private static final String SEQUENCE = "-- Sequence: ";
+    private static final String COUNTER = "-- Counter: ";
+    private static final Pattern HEADER =
+            Pattern.compile(
+                    Pattern.quote(DumpMarks.FIRST) + "taken (\\S+); sequences begin (\\d+) steps");
+
+    /** How many numbers a sequence issued in the hour and in the day before the dump. */
+    public record Rate(long lastHour, long lastDay) {
+        public static final Rate NONE = new Rate(0, 0);
+    }
+
+    private record CounterId(QualifiedName sequence, String series, int day) {}
+
+    private final Instant taken;
+    private final long margin;
+    private final Map<QualifiedName, Rate> rates = new LinkedHashMap<>();
+    private final Map<CounterId, AdvanceCounters.Position> positions = new HashMap<>();
+    private boolean hasRates;
+
+    private DumpPositions(Instant taken, long margin) {
+        this.taken = taken;
+        this.margin = margin;
+    }
+
+    /** The line of a sequence. With counters, its own position is unused. */
+    static String line(QualifiedName name, long lastValue, boolean called, Rate rate) {
+        return SEQUENCE
+                + encoded(name)
+                + " "
+                + lastValue
+                + " "
+                + called
+                + " "
+                + rate.lastHour()
+                + " "
+                + rate.lastDay()
+                + "\n";
+    }
+
+    static String line(QualifiedName name, AdvanceCounters.Position position) {
+        return COUNTER
+                + encoded(name)
+                + " "
+                + position.value()
+                + " "
+                + position.called()
+                + " "
+                + encoded(position.series())
+                + " "
+                + position.day()
+                + "\n";
+    }
+
+    private static String encoded(QualifiedName name) {
+        return encoded(Objects.requireNonNullElse(name.schema(), "public"))
+                + " "
+                + encoded(name.name());
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    }
+
+    /** Reads a dump of any release. Returns null if its first line is missing. */
+    public static @Nullable DumpPositions read(Path dump, @Nullable Charset encoding)
+            throws IOException {
+        try (BufferedReader text = TextFile.open(dump, encoding)) {
+            Matcher header = HEADER.matcher(String.valueOf(text.readLine()));
+            if (!header.find()) {
+                return null;
+            }
+            DumpPositions found =
+                    new DumpPositions(
+                            Instant.parse(header.group(1)), Long.parseLong(header.group(2)));
+            String line = text.readLine();
+            for (;
+                    line != null && line.startsWith("--") && !found.hasRates;
+                    line = text.readLine()) {
+                found.hasRates = line.equals(MARK);
+            }
+            List<String> block = new ArrayList<>();
+            for (; line != null && found.hasRates; line = text.readLine()) {
+                if (line.equals(MARK)) {
+                    block.clear();
+                } else if (line.startsWith(SEQUENCE) || line.startsWith(COUNTER)) {
+                    block.add(line);
+                }
+            }
+            block.forEach(found::add);
+            return found;
+        }
+    }
+
+    private void add(String line) {
+        boolean ofCounter = line.startsWith(COUNTER);
+        String[] words = line.substring((ofCounter ? COUNTER : SEQUENCE).length()).split(" ", -1);
+        QualifiedName name = new QualifiedName(decoded(words[0]), decoded(words[1]));
+        AdvanceCounters.Position position =
+                new AdvanceCounters.Position(
+                        ofCounter ? decoded(words[4]) : "",
+                        ofCounter ? Integer.parseInt(words[5]) : Days.NONE,
+                        Long.parseLong(words[2]),
+                        Boolean.parseBoolean(words[3]));
+        positions.put(new CounterId(name, position.series(), position.day()), position);
+        if (!ofCounter) {
+            rates.put(name, new Rate(Long.parseLong(words[4]), Long.parseLong(words[5])));
+        }
+    }
+
+    public Instant taken() {
+        return taken;
+    }
+
+    /** The margin that the statements include. */
+    public long margin() {
+        return margin;
+    }
+
+    /** False for a dump of a release up to 0.2.0. */
+    public boolean hasRates() {
+        return hasRates;
+    }
+
+    /** By names with their schema; a sequence that was idle may be missing. */
+    public Map<QualifiedName, Rate> rates() {
+        return rates;
+    }
+
+    /**
+     * The position without the dump's margin. Where an older dump does not show it, the margin
+     * stays, which is safe.
+     *
+     * @param dumped the position in the statement; of a sequence without counters, with no series
+     *     and no date
+     */
+    public AdvanceCounters.Position exact(
+            QualifiedName name, SequenceDefinition definition, AdvanceCounters.Position dumped) {
+        AdvanceCounters.Position recorded =
+                positions.get(new CounterId(name, dumped.series(), dumped.day()));
+        if (recorded != null) {
+            return recorded;
+        }
+        return definition.cycle() || CounterPositions.next(definition, dumped) == null
+                ? dumped
+                : new AdvanceCounters.Position(
+                        dumped.series(),
+                        dumped.day(),
+                        dumped.value() - margin * definition.increment(),
+                        dumped.called());
+    }
+}

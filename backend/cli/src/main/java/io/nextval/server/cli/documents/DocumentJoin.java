@@ -1,0 +1,182 @@
+package io.nextval.server.cli.documents;
+
+import io.nextval.server.cli.spill.Codec;
+import io.nextval.server.cli.spill.SortedSpill;
+import io.nextval.server.monitoring.report.ReportedAccount;
+import io.nextval.server.state.view.Account;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.Closeable;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+
+/**
+ * Sorts the accounts and the documents of one sequence, and visits them side by side in constant
+ * memory. One thread.
+ */
+public final class DocumentJoin implements Closeable {
+    private static final Codec<ReportedAccount> ACCOUNT =
+            new Codec<>() {
+                @Override
+                public void write(DataOutput out, ReportedAccount account) throws IOException {
+                    Codec.writeText(out, account.series());
+                    out.writeInt(account.period());
+                    out.writeLong(account.number());
+                    out.writeLong(account.last());
+                    out.writeLong(account.count());
+                    Codec.writeText(out, account.state().name());
+                    Codec.writeText(out, account.key());
+                    Codec.writeText(out, account.code());
+                    out.writeInt(account.day());
+                    Codec.writeText(out, account.drawnBy());
+                    out.writeLong(account.drawnMillis());
+                    Codec.writeText(out, account.endedBy());
+                    out.writeLong(account.endedMillis());
+                    Codec.writeText(out, account.reason());
+                }
+
+                @Override
+                public ReportedAccount read(DataInput in) throws IOException {
+                    return new ReportedAccount(
+                            Codec.readText(in),
+                            in.readInt(),
+                            in.readLong(),
+                            in.readLong(),
+                            in.readLong(),
+                            Account.State.valueOf(Codec.readText(in)),
+                            Codec.readText(in),
+                            Codec.readText(in),
+                            in.readInt(),
+                            Codec.readText(in),
+                            in.readLong(),
+                            Codec.readText(in),
+                            in.readLong(),
+                            Codec.readText(in));
+                }
+            };
+
+    private final int direction;
+    private final SortedSpill<ReportedAccount> accounts;
+    private final SortedSpill<Document> documents;
+    private final Numbering numbering;
+
+    /** The period of each date; the sort needs it for every comparison. */
+    private final Map<Integer, Integer> periods = new HashMap<>();
+
+    /**
+     * Gets the accounts and documents by series, then by period, then in the order of the sequence.
+     */
+    public interface Visitor {
+        /** Takes an account, after the documents that have its number. */
+        void account(ReportedAccount account, boolean hasDocument);
+
+        /**
+         * Takes the first document with a number.
+         *
+         * @param account that of the number, or the skipped range around it; null if there is none
+         */
+        void document(Document document, @Nullable ReportedAccount account);
+
+        /** Takes a further document with that number. */
+        void duplicate(Document document, Document first);
+    }
+
+    public DocumentJoin(SequenceDefinition definition) {
+        numbering = definition.numbering();
+        direction = Long.signum(definition.increment());
+        accounts =
+                new SortedSpill<>(
+                        ACCOUNT,
+                        (a, b) ->
+                                compare(
+                                        a.series(),
+                                        a.period(),
+                                        a.number(),
+                                        b.series(),
+                                        b.period(),
+                                        b.number()));
+        documents =
+                new SortedSpill<>(
+                        Document.CODEC, (a, b) -> compare(a, b.series(), period(b), b.number()));
+    }
+
+    public void add(ReportedAccount account) {
+        accounts.add(account);
+    }
+
+    public void add(Document document) {
+        documents.add(document);
+    }
+
+    /** The first day of a document's period. */
+    public int period(Document document) {
+        return periods.computeIfAbsent(document.day(), numbering::periodStart);
+    }
+
+    private int compare(Document document, String series, int period, long number) {
+        return compare(
+                document.series(), period(document), document.number(), series, period, number);
+    }
+
+    private int compare(
+            String series,
+            int period,
+            long number,
+            String otherSeries,
+            int otherPeriod,
+            long otherNumber) {
+        int order = series.compareTo(otherSeries);
+        return order != 0
+                ? order
+                : period != otherPeriod
+                        ? Integer.compare(period, otherPeriod)
+                        : direction * Long.compare(number, otherNumber);
+    }
+
+    public void visit(Visitor visitor) {
+        Iterator<ReportedAccount> rest = accounts.iterator();
+        ReportedAccount account = rest.hasNext() ? rest.next() : null;
+        boolean matched = false;
+        Document first = null;
+        for (Document document : documents) {
+            while (account != null
+                    && compare(document, account.series(), account.period(), account.last()) > 0) {
+                visitor.account(account, matched);
+                account = rest.hasNext() ? rest.next() : null;
+                matched = false;
+            }
+            if (first != null
+                    && compare(document, first.series(), period(first), first.number()) == 0) {
+                visitor.duplicate(document, first);
+            } else {
+                first = document;
+                matched =
+                        account != null
+                                && compare(
+                                                document,
+                                                account.series(),
+                                                account.period(),
+                                                account.number())
+                                        >= 0;
+                visitor.document(document, matched ? account : null);
+            }
+        }
+        if (account != null) {
+            visitor.account(account, matched);
+        }
+        rest.forEachRemaining(later -> visitor.account(later, false));
+    }
+
+    @Override
+    public void close() {
+        accounts.close();
+        documents.close();
+    }
+}

@@ -1,0 +1,100 @@
+package io.nextval.server.cli.documents;
+
+import io.nextval.server.cli.connect.SourceDatabase;
+import io.nextval.server.config.StartupException;
+import io.nextval.server.text.TextFile;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** Where an application's documents are. */
+public interface DocumentSource {
+    /** The file or the database, without a password. */
+    String name();
+
+    void readInto(DocumentTable table) throws IOException;
+
+    /** A CSV file. */
+    record File(Path path, @Nullable Charset encoding) implements DocumentSource {
+        @Override
+        public String name() {
+            return path.toString();
+        }
+
+        @Override
+        public void readInto(DocumentTable table) throws IOException {
+            if (!Files.isReadable(path) || Files.isDirectory(path)) {
+                throw new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "cannot read the file "
+                                + path
+                                + "; give a CSV file, or a JDBC URL and --query");
+            }
+            try (BufferedReader in = TextFile.open(path, encoding)) {
+                table.read(in);
+            }
+        }
+    }
+
+    /** CSV on standard input. */
+    record Input(BufferedReader in) implements DocumentSource {
+        @Override
+        public String name() {
+            return "standard input";
+        }
+
+        @Override
+        public void readInto(DocumentTable table) throws IOException {
+            table.read(in);
+        }
+    }
+
+    /** A query, which runs in a read-only transaction. */
+    record Query(SourceDatabase database, String sql) implements DocumentSource {
+        private static final int FETCH_ROWS = 5_000;
+
+        @Override
+        public String name() {
+            return database.shown();
+        }
+
+        @Override
+        public void readInto(DocumentTable table) throws IOException {
+            try (Connection connection = database.connect()) {
+                connection.setReadOnly(true);
+                connection.setAutoCommit(false); // pgjdbc streams only within a transaction
+                try (Statement query = connection.createStatement()) {
+                    // MySQL's driver streams only with this value.
+                    query.setFetchSize(
+                            connection.getMetaData().getDriverName().startsWith("MySQL")
+                                    ? Integer.MIN_VALUE
+                                    : FETCH_ROWS);
+                    try (ResultSet rows = query.executeQuery(sql)) {
+                        table.read(rows);
+                    }
+                }
+                connection.rollback();
+            } catch (SQLException e) {
+                throw new StartupException(
+                        StartupException.EXIT_USAGE,
+                        "the query on "
+                                + name()
+                                + " failed: "
+                                + database.words(e)
+                                + " ("
+                                + e.getSQLState()
+                                + ")",
+                        e);
+            }
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package io.nextval.server.cli.restore;
+
+import io.nextval.server.cli.backup.DumpMarks;
+import io.nextval.server.cli.backup.DumpPositions;
+import io.nextval.server.cli.backup.MarginEstimate;
+import io.nextval.server.cli.console.StatementReader;
+import io.nextval.server.cli.documents.DocumentSources;
+import io.nextval.server.cli.importing.DumpLoader;
+import io.nextval.server.cli.spill.Codec;
+import io.nextval.server.cli.spill.SpillFile;
+import io.nextval.server.text.TextFile;
+import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SqlException;
+import io.nextval.sql.statement.AccountCall;
+import io.nextval.sql.statement.AddAccounts;
+import io.nextval.sql.statement.AddKeys;
+import io.nextval.sql.statement.AdvanceCounters;
+import io.nextval.sql.statement.AlterCounters;
+import io.nextval.sql.statement.CreateSequence;
+import io.nextval.sql.statement.Select;
+import io.nextval.sql.statement.Statement;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Decides where each sequence of a dump continues, and writes the dump again with those positions.
+ * An import of the result, without a further margin, is the restore; so it can be interrupted and
+ * repeated like any import. One thread.
+ */
+public final class RestorePlan implements Closeable {
+    private final Path dump;
+    private final @Nullable Charset encoding;
+    private final DumpPositions positions;
+    private final DocumentSources documents;
+    private final @Nullable Long chosenMargin;
+    private final Duration age;
+    private final Map<QualifiedName, RestoredSequence> sequences = new LinkedHashMap<>();
+
+    /**
+     * @param margin null to estimate one for each sequence
+     */
+    public RestorePlan(
+            Path dump,
+            @Nullable Charset encoding,
+            DumpPositions positions,
+            DocumentSources documents,
+            @Nullable Long margin,
+            Instant now) {
+        this.dump = dump;
+        this.encoding = encoding;
+        this.positions = positions;
+        this.documents = documents;
+        this.chosenMargin = margin;
+        this.age =
+                now.isBefore(positions.taken())
+                        ? Duration.ZERO
+                        : Duration.between(positions.taken(), now);
+    }
+
+    private interface Step {
+        void take(Statement statement, @Nullable RestoredSequence sequence) throws IOException;
+    }
+
+    /** Reads the dump and the documents, and writes the statements of the restore. */
+    public void write(Writer out) throws IOException {
+        // The settings of counters follow their positions, and decide how those are read.
+        read(this::survey);
+        documents.requireKnown(sequences::containsKey, "the dump");
+        if (!documents.bySequence().isEmpty()) {
+            read(
+                    (statement, sequence) -> {
+                        if (sequence != null) {
+                            sequence.collect(statement);
+                        }
+                    });
+            for (RestoredSequence sequence : sequences.values()) {
+                sequence.merge();
+            }
+        }
+        String cluster = DumpMarks.clusterId(dump, encoding);
+        out.write(cluster.isEmpty() ? "" : DumpMarks.CLUSTER + cluster + "\n");
+        try (SpillFile<String> keys = new SpillFile<>(Codec.TEXT)) {
+            read(
+                    (statement, sequence) -> {
+                        for (String sql :
+                                sequence == null
+                                        ? List.of(statement.toSql())
+                                        : sequence.rewrite(statement)) {
+                            // A load closes periods before their keys, so the keys follow all
+                            // accounts.
+                            if (statement instanceof AddKeys) {
+                                keys.add(sql);
+                            } else {
+                                out.write(sql + ";\n");
+                            }
+                        }
+                    });
+            for (RestoredSequence sequence : sequences.values()) {
+                sequence.writeDocuments(out, keys::add);
+            }
+            for (String sql : keys) {
+                out.write(sql + ";\n");
+            }
+        }
+    }
+
+    private void survey(Statement statement, @Nullable RestoredSequence sequence)
+            throws IOException {
+        if (statement instanceof CreateSequence create) {
+            QualifiedName name = qualified(create.name());
+            try {
+                sequences.put(
+                        name,
+                        new RestoredSequence(name, create, positions, margin(name), documents));
+            } catch (SqlException e) {
+                throw new IOException(
+                        "the definition of sequence "
+                                + name.toSql()
+                                + " is invalid: "
+                                + e.getMessage(),
+                        e);
+            }
+        } else if (sequence != null) {
+            sequence.survey(statement);
+        }
+    }
+
+    private void read(Step step) throws IOException {
+        try (BufferedReader text = TextFile.open(dump, encoding)) {
+            StatementReader statements = new StatementReader(text);
+            QualifiedName created = null;
+            for (String sql = statements.next(); sql != null; sql = statements.next()) {
+                Statement statement = DumpLoader.parse(sql, statements);
+                created = statement instanceof CreateSequence create ? create.name() : created;
+                QualifiedName name = sequenceOf(statement, created);
+                step.take(statement, name == null ? null : sequences.get(qualified(name)));
+            }
+        }
+    }
+
+    /** The sequence whose position, keys or accounts a statement is about; null for any other. */
+    private static @Nullable QualifiedName sequenceOf(
+            Statement statement, @Nullable QualifiedName created) {
+        if (statement instanceof CreateSequence
+                || statement instanceof Select
+                || statement instanceof AccountCall) {
+            return created;
+        }
+        return statement instanceof AdvanceCounters advance
+                ? advance.name()
+                : statement instanceof AlterCounters alter
+                        ? alter.name()
+                        : statement instanceof AddAccounts accounts
+                                ? accounts.name()
+                                : statement instanceof AddKeys keys ? keys.name() : null;
+    }
+
+    private static QualifiedName qualified(QualifiedName name) {
+        return new QualifiedName(Objects.requireNonNullElse(name.schema(), "public"), name.name());
+    }
+
+    private MarginEstimate estimate(QualifiedName name) {
+        return MarginEstimate.of(
+                positions.rates().getOrDefault(name, DumpPositions.Rate.NONE), age);
+    }
+
+    /** Whoever took the dump with a large margin had a reason, so that is a minimum too. */
+    private long margin(QualifiedName name) {
+        return chosenMargin != null
+                ? chosenMargin
+                : Math.max(positions.margin(), estimate(name).values());
+    }
+
+    /** What the restore does and why, line by line; after {@link #write}. */
+    public List<String> report() {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                String.format(
+                        Locale.ROOT,
+                        "The dump was taken at %s, %d h %d min ago.",
+                        positions.taken(),
+                        age.toHours(),
+                        age.toMinutesPart()));
+        long idle = 0;
+        long idleMargin = 0;
+        for (Map.Entry<QualifiedName, RestoredSequence> each : sequences.entrySet()) {
+            QualifiedName name = each.getKey();
+            MarginEstimate estimate = estimate(name);
+            if (documents.has(name)) {
+                lines.addAll(each.getValue().report());
+            } else if (positions
+                    .rates()
+                    .getOrDefault(name, DumpPositions.Rate.NONE)
+                    .equals(DumpPositions.Rate.NONE)) {
+                idle++;
+                idleMargin = margin(name);
+            } else if (margin(name) == estimate.values()) {
+                lines.add(
+                        String.format(
+                                Locale.ROOT,
+                                "%s skips %,d values: %s",
+                                name.toSql(),
+                                margin(name),
+                                estimate.calculation()));
+            } else {
+                lines.add(
+                        String.format(
+                                Locale.ROOT,
+                                "%s%s skips %,d values, as %s says. The estimate is %,d: %s",
+                                margin(name) < estimate.values() ? "warning: " : "",
+                                name.toSql(),
+                                margin(name),
+                                chosenMargin != null ? "--margin" : "the dump",
+                                estimate.values(),
+                                estimate.calculation()));
+            }
+            if (each.getValue().isExhaustedByMargin()) {
+                lines.add(
+                        "warning: the margin exhausts "
+                                + name.toSql()
+                                + " or some of its counters; give its documents or a smaller --margin, or widen its range afterwards");
+            }
+        }
+        if (idle > 0) {
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            positions.hasRates()
+                                    ? "Sequences that issued nothing in the day before the dump skip %,d values: %,d of them."
+                                    : "warning: the dump has no rates, so sequences without documents skip %,d values: %,d of them. If one has issued more since the dump, set --margin.",
+                            idleMargin,
+                            idle));
+        }
+        return lines;
+    }
+
+    /** Whether a sequence without documents has keys, so that later ones may be lost. */
+    public boolean mayLoseKeys() {
+        return sequences.values().stream().anyMatch(RestoredSequence::mayLoseKeys);
+    }
+
+    @Override
+    public void close() {
+        sequences.values().forEach(RestoredSequence::close);
+    }
+}

@@ -1,0 +1,156 @@
+package io.nextval.server.monitoring.report;
+
+import io.nextval.server.text.CsvText;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a report. In each format, the texts of users stay text. */
+public enum ReportFormat {
+    TEXT,
+    /** One table, with an apostrophe before a text that a spreadsheet would take for a formula. */
+    CSV,
+    /** One printable file, without scripts or links. */
+    HTML;
+
+    /** A longer cell does not widen the other rows. */
+    private static final int WIDTH_MAX = 48;
+
+    private static final Pattern CONTROL =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u202A-\\u202E\\u2066-\\u2069]");
+
+    private static final String HEAD =
+            """
+        <!doctype html>
+        <html lang="en">
+        <meta charset="utf-8">
+        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+        <style>
+        @page { size: landscape; margin: 14mm; }
+        body { font: 10pt/1.4 system-ui, sans-serif; font-variant-numeric: tabular-nums; margin: 1.5em; }
+        h1 { font-size: 16pt; } h2 { font-size: 12pt; margin-top: 1.6em; break-after: avoid; } p { margin: .2em 0; }
+        table { border-collapse: collapse; } tr { break-inside: avoid; }
+        th, td { border: 1px solid #bbb; padding: .15em .6em; text-align: left; vertical-align: top; unicode-bidi: isolate; }
+        td { max-width: 32em; overflow-wrap: break-word; } th { background: #eee; } .n { text-align: right; }
+        @media print { body { margin: 0; font-size: 8pt; } }
+        </style>
+        """;
+
+    void write(String title, List<String> lines, List<ReportTable> tables, Writer out)
+            throws IOException {
+        switch (this) {
+            case TEXT -> text(title, lines, tables, out);
+            case CSV -> csv(tables, out);
+            case HTML -> html(title, lines, tables, out);
+        }
+        out.flush();
+    }
+
+    private static void text(String title, List<String> lines, List<ReportTable> tables, Writer out)
+            throws IOException {
+        out.write(oneLine(title) + "\n");
+        for (String line : lines) {
+            out.write(oneLine(line) + "\n");
+        }
+        for (ReportTable table : tables) {
+            out.write("\n" + heading(table) + "\n");
+            List<Column> columns = table.usedColumns();
+            if (table.size() > 0) {
+                out.write(textRow(table, columns, Column::title));
+            }
+            for (List<String> row : table.rows()) {
+                out.write(
+                        textRow(table, columns, column -> oneLine(ReportTable.cell(row, column))));
+            }
+        }
+    }
+
+    private static String textRow(
+            ReportTable table, List<Column> columns, Function<Column, String> cells) {
+        StringBuilder line = new StringBuilder();
+        for (Column column : columns) {
+            String cell = cells.apply(column);
+            int width = Math.max(column.title().length(), Math.min(WIDTH_MAX, table.width(column)));
+            String padding = " ".repeat(Math.max(0, width - ReportTable.width(cell)));
+            line.append("  ").append(column.isNumber() ? padding + cell : cell + padding);
+        }
+        return line.toString().stripTrailing() + "\n";
+    }
+
+    private static String heading(ReportTable table) {
+        return table.title() + (table.size() == 0 ? ": none" : "");
+    }
+
+    private static String oneLine(String text) {
+        return CONTROL.matcher(text).replaceAll("\uFFFD");
+    }
+
+    private static void csv(List<ReportTable> tables, Writer out) throws IOException {
+        out.write(
+                Stream.of(Column.values())
+                        .map(Column::label)
+                        .collect(Collectors.joining(",", "record,", "\n")));
+        for (ReportTable table : tables) {
+            for (List<String> row : table.rows()) {
+                out.write(table.label());
+                for (Column column : Column.values()) {
+                    String cell =
+                            column.isNumber()
+                                    ? ReportTable.cell(row, column)
+                                    : CsvText.inert(ReportTable.cell(row, column));
+                    boolean quoted = cell.chars().anyMatch(c -> ",;\"\t\r\n".indexOf(c) >= 0);
+                    out.write("," + (quoted ? '"' + cell.replace("\"", "\"\"") + '"' : cell));
+                }
+                out.write('\n');
+            }
+        }
+    }
+
+    private static void html(String title, List<String> lines, List<ReportTable> tables, Writer out)
+            throws IOException {
+        out.write(
+                HEAD + "<title>" + escaped(title) + "</title>\n<h1>" + escaped(title) + "</h1>\n");
+        for (String line : lines) {
+            out.write("<p>" + escaped(line) + "</p>\n");
+        }
+        for (ReportTable table : tables) {
+            out.write("<h2>" + heading(table) + "</h2>\n");
+            if (table.size() > 0) {
+                List<Column> columns = table.usedColumns();
+                out.write(
+                        "<table>\n<thead>"
+                                + htmlRow("th", columns, Column::title)
+                                + "</thead>\n<tbody>\n");
+                for (List<String> row : table.rows()) {
+                    out.write(htmlRow("td", columns, column -> ReportTable.cell(row, column)));
+                }
+                out.write("</tbody>\n</table>\n");
+            }
+        }
+        out.write("</html>\n");
+    }
+
+    private static String htmlRow(
+            String tag, List<Column> columns, Function<Column, String> cells) {
+        StringBuilder row = new StringBuilder("<tr>");
+        for (Column column : columns) {
+            row.append('<')
+                    .append(tag)
+                    .append(column.isNumber() ? " class=n>" : ">")
+                    .append(escaped(cells.apply(column)))
+                    .append("</")
+                    .append(tag)
+                    .append('>');
+        }
+        return row + "</tr>\n";
+    }
+
+    private static String escaped(String text) {
+        return oneLine(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    }
+}

@@ -1,0 +1,71 @@
+package io.nextval.server.monitoring.report;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** One table of a report. It measures its columns while it is filled. One thread. */
+final class ReportTable {
+    private static final List<Column> COLUMNS = List.of(Column.values());
+
+    private final String label;
+    private final String title;
+    private final RowStore rows;
+    private final Map<Column, Integer> widths = new EnumMap<>(Column.class);
+    private long size;
+
+    /**
+     * @param label names the table in each row of CSV
+     */
+    ReportTable(String label, String title, RowStore rows) {
+        this.label = label;
+        this.title = title;
+        this.rows = rows;
+    }
+
+    void add(Map<Column, String> cells) {
+        cells.forEach(
+                (column, text) -> {
+                    if (!text.isEmpty()) {
+                        widths.merge(column, width(text), Math::max);
+                    }
+                });
+        rows.add(COLUMNS.stream().map(column -> cells.getOrDefault(column, "")).toList());
+        size++;
+    }
+
+    String label() {
+        return label;
+    }
+
+    String title() {
+        return title;
+    }
+
+    long size() {
+        return size;
+    }
+
+    /** Each row has a cell for every {@link Column}. */
+    Iterable<List<String>> rows() {
+        return rows;
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    static String cell(List<String> row, Column column) {
+        return row.get(column.ordinal());
+    }
+
+    List<Column> usedColumns() {
+        return List.copyOf(widths.keySet());
+    }
+
+    /** The width of a column's longest cell, in characters. */
+    int width(Column column) {
+        return widths.getOrDefault(column, 0);
+    }
+
+    static int width(String text) {
+        return text.codePointCount(0, text.length());
+    }
+}

@@ -1,0 +1,253 @@
+package io.nextval.server.cli.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.server.config.NodeConfig;
+import io.nextval.server.fixtures.ThreeNodes;
+import io.nextval.testkit.Sql;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * {@code nextval restore} and {@code nextval recover} with the documents that were stored after a
+ * backup.
+ */
+@Timeout(240)
+final class RestoreIT {
+    /** In the dump, acme has 26-1 (settled), 26-2 (open) and 26-3 (open), and idle has 26-1. */
+    private static final String DOCUMENTS =
+            """
+            series,code,key
+            acme,26-1,a1
+            acme,26-2,a2
+            acme,26-4,a4
+            acme,26-7,a7
+            idle,26-1,i1
+            later,26-1,l1
+            """;
+
+    @TempDir private static Path shared = Path.of("");
+    @TempDir private Path own = Path.of("");
+    private static Path dump = Path.of("");
+
+    @BeforeAll
+    static void backUp() throws Exception {
+        try (LocalNode source = LocalNode.start(shared.resolve("source"))) {
+            fill(source.url());
+            dump = shared.resolve("dump.sql");
+            Run.of("dump", source.url(), "-o", dump.toString()).done();
+        }
+    }
+
+    private static void fill(String url) {
+        StoredState.run(
+                url,
+                "CREATE SEQUENCE inv WITH ACCOUNTS WITH SERIES PER YEAR FORMAT '{YY}-{N}'",
+                draw("acme", "a1"),
+                draw("acme", "a2"),
+                draw("acme", "a3"),
+                draw("idle", "i1"),
+                "SELECT settle('inv', key => ARRAY['a1', 'i1'], series => ARRAY['acme', 'idle'])",
+                "CREATE SEQUENCE builds",
+                "SELECT number_for('builds', 'b1')",
+                "CREATE SEQUENCE quiet",
+                "CREATE SEQUENCE busy",
+                "SELECT nextval('busy') FROM generate_series(1, 30000)");
+    }
+
+    private static String draw(String series, String key) {
+        return "SELECT nextcode('inv', series => '%s', on_date => '2026-05-01', key => '%s')"
+                .formatted(series, key);
+    }
+
+    private String documents(String sequence, String rows) throws IOException {
+        return "--documents="
+                + sequence
+                + "="
+                + Files.writeString(own.resolve(sequence + ".csv"), rows);
+    }
+
+    private static Run restore(String url, Path from, String... options) {
+        return Run.of(
+                Stream.concat(
+                                Stream.of("restore", url, "--from", from.toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private static String one(String url, String sql) throws SQLException {
+        return Sql.rows(url, sql).get(0);
+    }
+
+    @Test
+    void continuesAfterTheDocumentsAndSkipsAMarginElsewhere() throws Exception {
+        try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            String url = target.url();
+            String[] options = {
+                documents("inv", DOCUMENTS), documents("builds", "key,number\nb1,1\nb3,3\n")
+            };
+            assertThat(restore(url, dump, options[0], "--dry-run").done().out())
+                    .contains("public.inv continues directly after its documents");
+            assertThat(Sql.rows(url, "SELECT name FROM nextval.sequences")).isEmpty();
+
+            assertThat(restore(url, dump, options).done().out())
+                    .contains(
+                            "public.busy skips 30,000 values: the greatest of 1,000; 30,000 in the hour");
+            restore(url, dump, options).done();
+            assertThat(Sql.next(url, "busy")).isEqualTo(60_001);
+            assertThat(Sql.next(url, "quiet")).isEqualTo(1_001);
+            assertThat(one(url, "SELECT number_for('builds', 'b3')")).isEqualTo("3");
+            assertThat(Sql.next(url, "builds")).isEqualTo(4);
+            assertContinuesAfterTheDocuments(url);
+        }
+    }
+
+    private void assertContinuesAfterTheDocuments(String url) throws Exception {
+        assertThat(
+                        Sql.rows(
+                                url,
+                                "SELECT number, last_number, state, key FROM nextval.numbers WHERE series = 'acme' ORDER BY number"))
+                .containsExactly(
+                        "1|1|settled|a1",
+                        "2|2|settled|a2",
+                        "3|3|open|a3",
+                        "4|4|settled|a4",
+                        "5|6|skipped|",
+                        "7|7|settled|a7");
+        Run.of("audit", url, "--sequence=inv", "--documents", own.resolve("inv.csv").toString())
+                .done();
+        Map<String, String> codes =
+                Map.of(
+                        draw("acme", "a3"),
+                        "26-3",
+                        draw("acme", "a4"),
+                        "26-4",
+                        draw("acme", "new"),
+                        "26-8",
+                        draw("idle", "new"),
+                        "26-2",
+                        draw("later", "new"),
+                        "26-2",
+                        draw("newest", "new"),
+                        "26-1",
+                        draw("acme", "next year").replace("2026", "2027"),
+                        "27-1");
+        for (Map.Entry<String, String> call : codes.entrySet()) {
+            assertThat(one(url, call.getKey())).as(call.getKey()).isEqualTo(call.getValue());
+        }
+    }
+
+    @Test
+    void recoverTakesTheSameDocuments() throws Exception {
+        Path data = own.resolve("n1");
+        try (ThreeNodes nodes = new ThreeNodes(own, NodeConfig::asEmbedded)) {
+            fill("jdbc:nextval://" + nodes.node(1).clientAddress());
+        }
+        Run conflict =
+                Run.of(
+                        "recover",
+                        "--data",
+                        data.toString(),
+                        "--yes",
+                        documents("inv", DOCUMENTS + "acme,26-7,twice\n"));
+        assertThat(conflict.exitCode()).isEqualTo(1);
+        Run.of(
+                        "recover",
+                        "--data",
+                        data.toString(),
+                        "--yes",
+                        "--margin=50",
+                        documents("inv", DOCUMENTS))
+                .done();
+        try (LocalNode target = LocalNode.start(data)) {
+            assertThat(Sql.next(target.url(), "quiet")).isEqualTo(51);
+            assertContinuesAfterTheDocuments(target.url());
+        }
+    }
+
+    @Test
+    void writesNothingIfTheDocumentsCannotBeRight() throws Exception {
+        try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            Map<String, String> refusals =
+                    Map.of(
+                            DOCUMENTS + "acme,26-7,other\n",
+                            "has number 7",
+                            DOCUMENTS + "acme,26-3,other\n",
+                            "was drawn with the key",
+                            DOCUMENTS + "acme,26-8,a7\n",
+                            "the key has number 8 here",
+                            DOCUMENTS + "acme,26/9,a9\n",
+                            "inv.csv:8",
+                            DOCUMENTS.replace("idle,26-1,i1\n", ""),
+                            "--partial-documents");
+            for (Map.Entry<String, String> refusal : refusals.entrySet()) {
+                Run run = restore(target.url(), dump, documents("inv", refusal.getKey()));
+                assertThat(run.exitCode()).isNotZero();
+                assertThat(run.err()).contains(refusal.getValue());
+            }
+            assertThat(restore(target.url(), dump, documents("nothing", DOCUMENTS)).err())
+                    .contains("the dump has no sequence public.nothing");
+            Path cut =
+                    Files.writeString(
+                            own.resolve("cut.sql"),
+                            Files.readString(dump).replace("public.quiet", "public.quite"));
+            assertThat(restore(target.url(), cut).exitCode()).isEqualTo(2);
+            assertThat(Sql.rows(target.url(), "SELECT name FROM nextval.sequences")).isEmpty();
+
+            assertThat(restore(target.url(), dump, "--margin=7").done().out())
+                    .contains("warning: public.busy skips 7 values, as --margin says");
+            assertThat(Sql.next(target.url(), "busy")).isEqualTo(30_008);
+            assertThat(one(target.url(), draw("acme", "new"))).isEqualTo("26-11");
+            assertThat(one(target.url(), draw("newest", "new"))).isEqualTo("26-8");
+        }
+    }
+
+    @Test
+    void importWarnsAboutAMarginBelowTheEstimate() throws Exception {
+        try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            assertThat(
+                            Run.of("import", "--from", dump.toString(), "--to", target.url())
+                                    .done()
+                                    .err())
+                    .contains("public.busy", "30,000", "nextval restore")
+                    .doesNotContain("public.quiet");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5b4221f3, 1003", "115272bc, 1100"})
+    void restoresTheDumpOfARelease(String release, long next) throws Exception {
+        Path file = own.resolve("released.sql");
+        try (InputStream in =
+                requireNonNull(
+                        RestoreIT.class.getResourceAsStream("dump-of-" + release + ".sql"))) {
+            Files.copy(in, file);
+        }
+        try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            String rows = "key,number\norder 1,1000\norder 3,1002\nlater," + next + "\n";
+            assertThat(restore(target.url(), file, documents("invoices", rows)).done().out())
+                    .contains("the dump has no rates");
+            assertThat(Sql.next(target.url(), "invoices")).isEqualTo(next + 1);
+            assertThat(one(target.url(), "SELECT number_for('invoices', 'later')"))
+                    .isEqualTo("" + next);
+            assertThat(one(target.url(), "SELECT number_for('invoices', 'order 2')"))
+                    .isEqualTo("1001");
+            assertThat(Sql.next(target.url(), "orders")).isEqualTo(1044);
+        }
+    }
+}
