@@ -67,6 +67,10 @@
     <!-- libraries -->
     <ratis.version>3.3.0</ratis.version>
     <calcite.version>1.42.0</calcite.version>
+    <micrometer.version>1.15.12</micrometer.version>
+    <narayana.version>7.3.4.Final</narayana.version>
+    <jboss-transaction-spi.version>8.0.0.Final</jboss-transaction-spi.version>
+    <agroal.version>2.8</agroal.version>
     <netty.version>4.2.20.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>

@@ -15,10 +15,11 @@
     <module.directory>${project.build.directory}/module</module.directory>
     <osgi.imports>javax.crypto,javax.crypto.spec,javax.net,javax.net.ssl,javax.security.auth.x500,javax.sql</osgi.imports>
     <!-- of the parts that only those with Hibernate or Spring Boot use -->
-    <osgi.imports.hibernate>jakarta.persistence;resolution:=optional,jakarta.transaction;resolution:=optional,org.hibernate;resolution:=optional,org.hibernate.annotations;resolution:=optional,org.hibernate.boot;resolution:=optional,org.hibernate.boot.model.relational;resolution:=optional,org.hibernate.boot.registry;resolution:=optional,org.hibernate.boot.spi;resolution:=optional,org.hibernate.bytecode.enhance.spi;resolution:=optional,org.hibernate.dialect;resolution:=optional,org.hibernate.dialect.sequence;resolution:=optional,org.hibernate.dialect.temptable;resolution:=optional,org.hibernate.engine.jdbc.connections.spi;resolution:=optional,org.hibernate.engine.jdbc.dialect.spi;resolution:=optional,org.hibernate.engine.jdbc.spi;resolution:=optional,org.hibernate.engine.spi;resolution:=optional,org.hibernate.event.service.spi;resolution:=optional,org.hibernate.event.spi;resolution:=optional,org.hibernate.exception;resolution:=optional,org.hibernate.generator;resolution:=optional,org.hibernate.id;resolution:=optional,org.hibernate.id.enhanced;resolution:=optional,org.hibernate.integrator.spi;resolution:=optional,org.hibernate.jdbc;resolution:=optional,org.hibernate.mapping;resolution:=optional,org.hibernate.metamodel.mapping;resolution:=optional,org.hibernate.metamodel.mapping.internal;resolution:=optional,org.hibernate.metamodel.spi;resolution:=optional,org.hibernate.persister.entity;resolution:=optional,org.hibernate.proxy;resolution:=optional,org.hibernate.query.spi;resolution:=optional,org.hibernate.query.sqm.internal;resolution:=optional,org.hibernate.query.sqm.mutation.internal;resolution:=optional,org.hibernate.query.sqm.mutation.internal.cte;resolution:=optional,org.hibernate.query.sqm.mutation.internal.temptable;resolution:=optional,org.hibernate.query.sqm.mutation.spi;resolution:=optional,org.hibernate.query.sqm.tree.insert;resolution:=optional,org.hibernate.resource.transaction.spi;resolution:=optional,org.hibernate.service;resolution:=optional,org.hibernate.service.spi;resolution:=optional,org.hibernate.tool.schema.extract.internal;resolution:=optional,org.hibernate.tool.schema.extract.spi;resolution:=optional,org.hibernate.tool.schema.spi;resolution:=optional,org.hibernate.type;resolution:=optional</osgi.imports.hibernate>
+    <osgi.imports.hibernate>jakarta.persistence;resolution:=optional,jakarta.transaction;resolution:=optional,org.hibernate;resolution:=optional,org.hibernate.annotations;resolution:=optional,org.hibernate.boot;resolution:=optional,org.hibernate.boot.model.relational;resolution:=optional,org.hibernate.boot.registry;resolution:=optional,org.hibernate.boot.spi;resolution:=optional,org.hibernate.bytecode.enhance.spi;resolution:=optional,org.hibernate.dialect;resolution:=optional,org.hibernate.dialect.sequence;resolution:=optional,org.hibernate.dialect.temptable;resolution:=optional,org.hibernate.engine.jdbc.connections.spi;resolution:=optional,org.hibernate.engine.jdbc.dialect.spi;resolution:=optional,org.hibernate.engine.jdbc.spi;resolution:=optional,org.hibernate.engine.spi;resolution:=optional,org.hibernate.event.service.spi;resolution:=optional,org.hibernate.event.spi;resolution:=optional,org.hibernate.exception;resolution:=optional,org.hibernate.generator;resolution:=optional,org.hibernate.id;resolution:=optional,org.hibernate.id.enhanced;resolution:=optional,org.hibernate.integrator.spi;resolution:=optional,org.hibernate.jdbc;resolution:=optional,org.hibernate.mapping;resolution:=optional,org.hibernate.metamodel.mapping;resolution:=optional,org.hibernate.metamodel.mapping.internal;resolution:=optional,org.hibernate.metamodel.spi;resolution:=optional,org.hibernate.persister.entity;resolution:=optional,org.hibernate.proxy;resolution:=optional,org.hibernate.query;resolution:=optional,org.hibernate.type.descriptor.java;resolution:=optional,org.hibernate.context.spi;resolution:=optional,org.hibernate.query.spi;resolution:=optional,org.hibernate.query.sqm.internal;resolution:=optional,org.hibernate.query.sqm.mutation.internal;resolution:=optional,org.hibernate.query.sqm.mutation.internal.cte;resolution:=optional,org.hibernate.query.sqm.mutation.internal.temptable;resolution:=optional,org.hibernate.query.sqm.mutation.spi;resolution:=optional,org.hibernate.query.sqm.tree.insert;resolution:=optional,org.hibernate.resource.transaction.spi;resolution:=optional,org.hibernate.service;resolution:=optional,org.hibernate.service.spi;resolution:=optional,org.hibernate.tool.schema.extract.internal;resolution:=optional,org.hibernate.tool.schema.extract.spi;resolution:=optional,org.hibernate.tool.schema.spi;resolution:=optional,org.hibernate.type;resolution:=optional</osgi.imports.hibernate>
     <osgi.imports.flyway>org.flywaydb.core.api;resolution:=optional,org.flywaydb.core.api.configuration;resolution:=optional,org.flywaydb.core.internal.database.base;resolution:=optional,org.flywaydb.core.internal.jdbc;resolution:=optional,org.flywaydb.core.internal.parser;resolution:=optional</osgi.imports.flyway>
     <osgi.imports.liquibase>liquibase.database;resolution:=optional</osgi.imports.liquibase>
-    <osgi.imports.spring>org.springframework.boot.context.event;resolution:=optional,org.springframework.boot.context.properties.source;resolution:=optional,org.springframework.context;resolution:=optional,org.springframework.core.env;resolution:=optional</osgi.imports.spring>
+    <osgi.imports.micrometer>io.micrometer.core.instrument;resolution:=optional</osgi.imports.micrometer>
+    <osgi.imports.spring>org.springframework.beans.factory.config;resolution:=optional,org.springframework.boot.context.properties.bind;resolution:=optional,org.springframework.util;resolution:=optional,org.springframework.boot.context.event;resolution:=optional,org.springframework.boot.context.properties.source;resolution:=optional,org.springframework.context;resolution:=optional,org.springframework.core.env;resolution:=optional</osgi.imports.spring>
   </properties>
   <dependencies>
     <dependency>
@@ -60,6 +61,20 @@
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>
       <version>${flyway.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- io.nextval.micrometer -->
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <version>${micrometer.version}</version>
       <scope>provided</scope>
       <optional>true</optional>
       <exclusions>
@@ -253,7 +268,7 @@
               <Bundle-Version>${project.version}</Bundle-Version>
               <Bundle-License>Apache-2.0</Bundle-License>
               <Export-Package>io.nextval.jdbc;version="${project.version}",io.nextval.hibernate;version="${project.version}"</Export-Package>
-              <Import-Package>${osgi.imports},${osgi.imports.flyway},${osgi.imports.hibernate},${osgi.imports.liquibase},${osgi.imports.spring}</Import-Package>
+              <Import-Package>${osgi.imports},${osgi.imports.flyway},${osgi.imports.hibernate},${osgi.imports.liquibase},${osgi.imports.micrometer},${osgi.imports.spring}</Import-Package>
               <Require-Capability>osgi.ee;filter:="(&amp;(osgi.ee=JavaSE)(version=17))",osgi.extender;filter:="(osgi.extender=osgi.serviceloader.registrar)";resolution:=optional</Require-Capability>
               <Provide-Capability>osgi.serviceloader;osgi.serviceloader="java.sql.Driver";register:="io.nextval.jdbc.NextvalDriver"</Provide-Capability>
             </manifestEntries>
@@ -341,7 +356,7 @@
               <detectJavaApiLink>false</detectJavaApiLink>
               <detectOfflineLinks>false</detectOfflineLinks>
               <notimestamp>true</notimestamp>
-              <excludePackageNames>io.nextval.client,io.nextval.client.*,io.nextval.wire,io.nextval.wire.*,io.nextval.jdbc.connection,io.nextval.jdbc.functions,io.nextval.jdbc.functions.*,io.nextval.jdbc.metadata,io.nextval.jdbc.rows,io.nextval.jdbc.values,io.nextval.flyway,io.nextval.routing,io.nextval.routing.*,io.nextval.spring</excludePackageNames>
+              <excludePackageNames>io.nextval.client,io.nextval.client.*,io.nextval.wire,io.nextval.wire.*,io.nextval.jdbc.connection,io.nextval.jdbc.functions,io.nextval.jdbc.functions.*,io.nextval.jdbc.metadata,io.nextval.jdbc.rows,io.nextval.jdbc.values,io.nextval.flyway,io.nextval.micrometer,io.nextval.routing,io.nextval.routing.*,io.nextval.spring</excludePackageNames>
             </configuration>
           </execution>
         </executions>

@@ -8,9 +8,11 @@ module io.nextval.jdbc {
     requires transitive java.sql;
     requires java.logging;
 
-    // optional integrations with Hibernate, Liquibase and Spring Boot
+    // optional integrations with Hibernate, Liquibase, Micrometer and Spring Boot
     requires static liquibase.core;
+    requires static micrometer.core;
     requires static org.hibernate.orm.core;
+    requires static spring.beans;
     requires static spring.boot;
     requires static spring.context;
     requires static spring.core;

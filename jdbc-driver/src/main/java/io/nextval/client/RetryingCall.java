@@ -304,6 +304,9 @@ final class RetryingCall {
         }
         Node to = preferred != null ? preferred : cluster.pick(group, attempts, unreachable);
         preferred = null;
+        if (attempts > 0 && CallMetrics.OF_JVM != null) {
+            CallMetrics.OF_JVM.retry();
+        }
         attempts++;
         node = to;
         try {

@@ -103,6 +103,24 @@ final class Advice {
                         + cause.getMessage());
     }
 
+    static void leftOpen(String what, SequenceName sequence, Exception cause) {
+        LOGGER.warning(
+                "could not "
+                        + what
+                        + " of the Nextval sequence "
+                        + oneLine(sequence)
+                        + ": "
+                        + oneLine(cause.getMessage()));
+    }
+
+    static void settledLater(SequenceName sequence, int count) {
+        LOGGER.info(
+                "settled open numbers of the Nextval sequence "
+                        + oneLine(sequence)
+                        + " whose rows exist: "
+                        + count);
+    }
+
     /** User text must not start a log line of its own. */
     private static String oneLine(@Nullable Object text) {
         return String.valueOf(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ");

@@ -5,6 +5,7 @@ import org.hibernate.MappingException;
 import org.hibernate.annotations.TenantId;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.EntityType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,30 @@ final class ArgumentAttribute {
      */
     void check(EntityPersister entity) {
         Mapping unused = mapping(entity);
+    }
+
+    /** Whether the attribute stands for the session's tenant. */
+    boolean isTenantId(EntityPersister entity) {
+        return mapping(entity).isTenantId();
+    }
+
+    /**
+     * Returns the HQL path of the attribute, and the value for which it has this text. Null unless
+     * that is a string, an integer or a UUID, or an association with such an id.
+     */
+    Map.@Nullable Entry<String, Object> condition(EntityPersister entity, String text) {
+        Type type = isId(entity) ? entity.getIdentifierType() : propertyType(entity);
+        String path = attribute;
+        if (type instanceof EntityType association) {
+            EntityPersister target =
+                    entity.getFactory()
+                            .getMappingMetamodel()
+                            .getEntityDescriptor(association.getAssociatedEntityName());
+            type = target.getIdentifierType();
+            path += "." + target.getIdentifierPropertyName();
+        }
+        Object value = KeyForm.value(type.getReturnedClass(), text);
+        return value == null ? null : Map.entry(path, value);
     }
 
     /** Returns the argument for an entity that is about to be inserted. */

@@ -10,6 +10,7 @@ import org.hibernate.service.ServiceRegistry;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +24,18 @@ final class AttributeNumbers {
     private static final String NO_TENANT = "";
 
     private final NextvalCluster cluster;
+    private final MappedAttribute attribute;
     private final Definition definition;
     private final IdType type;
     private final List<ArgumentAttribute> arguments;
     private final boolean onDemand;
     private final Map<String, Block> blocks = new ConcurrentHashMap<>();
 
-    private AttributeNumbers(NextvalCluster cluster, Definition definition, IdType type) {
+    private AttributeNumbers(NextvalCluster cluster, MappedAttribute attribute) {
         this.cluster = cluster;
-        this.definition = definition;
-        this.type = type;
+        this.attribute = attribute;
+        this.definition = attribute.definition();
+        this.type = attribute.type();
         this.arguments = ArgumentAttribute.of(definition);
         this.onDemand = definition.drawsOnDemand();
     }
@@ -41,7 +44,7 @@ final class AttributeNumbers {
     static AttributeNumbers of(ServiceRegistry registry, MappedAttribute attribute) {
         NextvalCluster cluster = NextvalCluster.of(registry);
         cluster.add(attribute);
-        return new AttributeNumbers(cluster, attribute.definition(), attribute.type());
+        return new AttributeNumbers(cluster, attribute);
     }
 
     /** Draws a number. The entity is null for a row of an HQL INSERT. */
@@ -49,17 +52,138 @@ final class AttributeNumbers {
         Block block = block(session.getTenantIdentifierValue());
         SequenceName sequence = block.sequence();
         try {
-            if (type == IdType.STRING && block.isFormatted()) {
-                return cluster.code(definition, sequence, arguments(session, entity));
+            boolean isCode = type == IdType.STRING && block.isFormatted();
+            if (!isCode && !onDemand) {
+                return type.id(block.next(), sequence);
             }
-            return type.id(
-                    onDemand
-                            ? cluster.number(definition, sequence, arguments(session, entity))
-                            : block.next(),
-                    sequence);
+            Map<Role, String> given = arguments(session, entity);
+            if (definition.settle() && !isCode && !given.containsKey(Role.KEY)) {
+                requireDate(block, given);
+            }
+            Object value =
+                    isCode
+                            ? cluster.code(definition, sequence, given)
+                            : type.id(cluster.number(definition, sequence, given), sequence);
+            if (definition.settle() && entity != null) {
+                String key = given.get(Role.KEY);
+                follow(
+                        session,
+                        entity,
+                        key == null
+                                ? byValue(sequence, value, isCode, given)
+                                : new NumberRef(
+                                        sequence,
+                                        NumberRef.By.KEY,
+                                        key,
+                                        given.getOrDefault(Role.SERIES, ""),
+                                        ""),
+                        value,
+                        true);
+            }
+            return value;
         } catch (SQLException e) {
             throw ClusterErrors.of("could not get a number of sequence " + sequence, e);
         }
+    }
+
+    /**
+     * Takes a number that the application has set before the insert: refuses a void one, and
+     * settles an open one with its row.
+     */
+    void adopt(SharedSessionContractImplementor session, Object entity, Object value) {
+        if (cluster.settlements().has(entity, value)) {
+            return;
+        }
+        Block block = block(session.getTenantIdentifierValue());
+        try {
+            boolean isCode = type == IdType.STRING && block.isFormatted();
+            Map<Role, String> given = new EnumMap<>(Role.class);
+            arguments.stream()
+                    .filter(
+                            each ->
+                                    each.role() == Role.SERIES
+                                            || (each.role() == Role.DATE && !isCode))
+                    .forEach(each -> given.put(each.role(), each.text(session, entity)));
+            AccountCalls.Account account =
+                    account(block, isCode ? value : IdType.number(value), given);
+            if (account != null && account.state().equals("void")) {
+                throw new HibernateException(
+                        definition.where()
+                                + " is "
+                                + value
+                                + ", which is void in the sequence "
+                                + block.sequence()
+                                + "; clear the attribute to draw a new number");
+            } else if (account != null && account.state().equals("open")) {
+                follow(
+                        session,
+                        entity,
+                        byValue(block.sequence(), value, isCode, given),
+                        value,
+                        false);
+            }
+        } catch (SQLException e) {
+            throw ClusterErrors.of("could not check a number of sequence " + block.sequence(), e);
+        }
+    }
+
+    private AccountCalls.@Nullable Account account(
+            Block block, @Nullable Object codeOrNumber, Map<Role, String> given)
+            throws SQLException {
+        SequenceName sequence = block.withSchema();
+        if (sequence == null || codeOrNumber == null) {
+            return null;
+        }
+        String period = "";
+        if (codeOrNumber instanceof Long && block.options().per() != NextvalSequence.Period.NONE) {
+            requireDate(block, given);
+            period = block.options().periodStart(LocalDate.parse(given.get(Role.DATE))).toString();
+        }
+        return cluster.accounts()
+                .find(
+                        new AccountCalls.Counter(
+                                sequence, given.getOrDefault(Role.SERIES, ""), period),
+                        codeOrNumber);
+    }
+
+    /** After midnight, today's date would select the same number of another period. */
+    private void requireDate(Block block, Map<Role, String> given) throws SQLException {
+        if (!given.containsKey(Role.DATE) && block.options().per() != NextvalSequence.Period.NONE) {
+            throw new HibernateException(
+                    definition.where()
+                            + ": settle cannot tell the period of a bare number of the sequence "
+                            + block.sequence()
+                            + "; set date, or store the formatted text in a String");
+        }
+    }
+
+    private static NumberRef byValue(
+            SequenceName sequence, Object value, boolean isCode, Map<Role, String> given) {
+        return new NumberRef(
+                sequence,
+                isCode ? NumberRef.By.CODE : NumberRef.By.NUMBER,
+                String.valueOf(isCode ? value : IdType.number(value)),
+                given.getOrDefault(Role.SERIES, ""),
+                isCode ? "" : given.getOrDefault(Role.DATE, ""));
+    }
+
+    private void follow(
+            SharedSessionContractImplementor session,
+            Object entity,
+            NumberRef ref,
+            Object value,
+            boolean drawn) {
+        cluster.settlements()
+                .add(
+                        session,
+                        entity,
+                        new Settlements.Pending(
+                                ref,
+                                attribute,
+                                value,
+                                drawn,
+                                session.getEntityPersister(null, entity),
+                                entity));
     }
 
     private Map<Role, String> arguments(
@@ -91,6 +215,9 @@ final class AttributeNumbers {
         }
         if (blocks.size() >= TENANTS_MAX) {
             blocks.clear();
+        }
+        if (definition.settle() && tenant != null) {
+            cluster.settlements().noteTenant(tenant);
         }
         Block fresh = new Block(cluster, definition, sequence);
         return requireNonNull(blocks.merge(key, fresh, (first, second) -> first));

@@ -4,6 +4,7 @@ import org.hibernate.HibernateException;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -21,8 +22,12 @@ final class Block {
     private final SequenceName sequence;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Null until it is known. A sequence's format is fixed once a number has been drawn. */
-    private volatile @Nullable Boolean formatted;
+    /**
+     * Null until they are known. A sequence's period and format are fixed once it has been used.
+     */
+    private volatile @Nullable SeriesOptions options;
+
+    private volatile @Nullable SequenceName withSchema;
 
     // What follows is guarded by the lock.
     private long[] values = NONE;
@@ -43,19 +48,23 @@ final class Block {
 
     /** Whether the sequence has a format. Asks the cluster once, unless the annotation has one. */
     boolean isFormatted() throws SQLException {
-        Boolean known = formatted;
-        if (known == null) {
-            SeriesOptions options =
-                    definition.options().format().isEmpty()
-                            ? cluster.options(sequence)
-                            : definition.options();
-            if (options == null) {
-                return false; // the draw reports the missing sequence or privilege
-            }
-            known = !options.format().isEmpty();
-            formatted = known;
+        return !definition.options().format().isEmpty() || !options().format().isEmpty();
+    }
+
+    /** The options in the cluster; none if the draw will report a missing sequence or privilege. */
+    SeriesOptions options() throws SQLException {
+        if (options == null) {
+            options = cluster.options(sequence);
         }
-        return known;
+        return Objects.requireNonNullElse(options, SeriesOptions.NONE);
+    }
+
+    /** See {@link AccountCalls#withAccounts}. */
+    @Nullable SequenceName withSchema() throws SQLException {
+        if (withSchema == null) {
+            withSchema = cluster.accounts().withAccounts(sequence);
+        }
+        return withSchema;
     }
 
     long next() {

@@ -15,11 +15,13 @@ record ClusterSettings(
         @Nullable DataSource dataSource,
         @Nullable String user,
         @Nullable String password,
-        SchemaAction schemaAction) {
+        SchemaAction schemaAction,
+        int settleSeconds) {
     static final String URL = "nextval.url";
     static final String USER = "nextval.user";
     static final String PASSWORD = "nextval.password";
     static final String DATA_SOURCE = "nextval.datasource";
+    static final String SETTLE_INTERVAL = "nextval.settleInterval";
     static final String NOT_A_CLUSTER =
             URL
                     + " must be jdbc:nextval://HOST:PORT,..., jdbc:nextval:mem:NAME or"
@@ -56,7 +58,7 @@ record ClusterSettings(
             if (CLUSTERS.stream().noneMatch(url::startsWith)) {
                 throw ClusterErrors.setting(NOT_A_CLUSTER);
             }
-            return new ClusterSettings(url, null, user, password, action);
+            return new ClusterSettings(url, null, user, password, action, settleSeconds(settings));
         }
         if (!(source instanceof DataSource dataSource)) {
             throw ClusterErrors.setting(
@@ -83,7 +85,18 @@ record ClusterSettings(
                             + URL
                             + ", which needs no pool");
         }
-        return new ClusterSettings("", dataSource, null, null, action);
+        return new ClusterSettings("", dataSource, null, null, action, settleSeconds(settings));
+    }
+
+    private static int settleSeconds(Map<String, Object> settings) {
+        String seconds = text(settings.get(SETTLE_INTERVAL));
+        if (seconds != null && !seconds.matches("[0-9]{1,8}")) {
+            throw ClusterErrors.setting(
+                    SETTLE_INTERVAL
+                            + " must be a number of seconds, or 0 to turn it off, but is "
+                            + seconds);
+        }
+        return seconds == null ? 60 : Integer.parseInt(seconds);
     }
 
     void putLogin(Properties properties) {

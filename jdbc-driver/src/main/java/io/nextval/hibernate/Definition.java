@@ -19,7 +19,9 @@ record Definition(
         String date,
         long startWith,
         long incrementBy,
-        SeriesOptions options) {
+        SeriesOptions options,
+        boolean settle,
+        String when) {
     private static final int ALLOCATION_MAX = 10_000;
 
     static Definition of(NextvalSequence annotation, Member member) {
@@ -46,7 +48,9 @@ record Definition(
                 annotation.date(),
                 annotation.startWith(),
                 annotation.incrementBy(),
-                SeriesOptions.of(annotation, where));
+                SeriesOptions.of(annotation, where),
+                annotation.settle(),
+                annotation.when());
     }
 
     /** Whether a value of the attribute is no number: null, a blank text, or 0 in a primitive. */
@@ -56,9 +60,27 @@ record Definition(
                 || (isPrimitive && value instanceof Number number && number.longValue() == 0);
     }
 
+    /** Whether the application may not change the number after the insert. */
+    boolean isFixed() {
+        return settle || !when.isEmpty();
+    }
+
+    /** The value of the attribute without a number. */
+    @Nullable Object unset(Object number) {
+        return !isPrimitive
+                ? null
+                : number instanceof Long
+                        ? (Object) 0L
+                        : number instanceof Integer ? (Object) 0 : (Object) (short) 0;
+    }
+
     /** Whether each number is drawn when it is needed, and never as part of a block. */
     boolean drawsOnDemand() {
-        return !key.isEmpty() || !date.isEmpty() || options.hasCounters();
+        return settle
+                || !when.isEmpty()
+                || !key.isEmpty()
+                || !date.isEmpty()
+                || options.hasCounters();
     }
 
     /** Refuses to create a sequence from which this attribute could never draw. */
@@ -115,7 +137,9 @@ record Definition(
                 date,
                 both("startWith", startWith, other.startWith, other),
                 both("incrementBy", incrementBy, other.incrementBy, other),
-                merged);
+                merged,
+                settle || other.settle,
+                when);
     }
 
     private long both(String attribute, long mine, long others, Definition other) {

@@ -2,6 +2,7 @@ package io.nextval.hibernate;
 
 import org.hibernate.HibernateException;
 import org.hibernate.MappingException;
+import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -45,6 +46,15 @@ enum IdType {
                                     + "; the supported types are long, int, short, BigInteger,"
                                     + " BigDecimal and String");
         };
+    }
+
+    /** The number in an attribute's value; null if it has none of 64 bits. */
+    static @Nullable Long number(Object value) {
+        try {
+            return new BigDecimal(value.toString().strip()).longValueExact();
+        } catch (ArithmeticException | NumberFormatException e) {
+            return null;
+        }
     }
 
     boolean holds(long value) {

@@ -20,6 +20,7 @@ import java.util.Date;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Turns the values of one mapped type into the text of a key, a series or a date. The text depends
@@ -59,6 +60,24 @@ interface KeyForm {
                             : assignedId(value, session);
             return id == null ? null : idForm.text(id, session);
         };
+    }
+
+    /**
+     * Returns the string, integer or UUID with this text; null for other types, or if there is
+     * none.
+     */
+    static @Nullable Object value(Class<?> type, String text) {
+        try {
+            return type == String.class
+                    ? text
+                    : type == Long.class
+                            ? (Object) Long.valueOf(text)
+                            : type == Integer.class
+                                    ? (Object) Integer.valueOf(text)
+                                    : type == UUID.class ? UUID.fromString(text) : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     private static @Nullable KeyForm ofIdValue(EntityPersister entity) {

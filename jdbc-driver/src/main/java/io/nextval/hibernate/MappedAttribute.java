@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import static java.util.Objects.requireNonNull;
+
 import org.hibernate.boot.model.relational.Database;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.generator.GeneratorCreationContext;
@@ -37,6 +39,20 @@ record MappedAttribute(
                 context.getDatabase(),
                 context.getPersistentClass(),
                 context.getProperty());
+    }
+
+    /** The attribute's name. Requires {@link #isTopLevel}. */
+    String name() {
+        return requireNonNull(property).getName();
+    }
+
+    /** Whether it is the entity's whole id or its own attribute, and not part of an embeddable. */
+    boolean isTopLevel() {
+        return entity != null
+                && property != null
+                && (isId
+                        ? entity.getIdentifierProperty() == property
+                        : entity.getPropertyClosure().stream().anyMatch(each -> each == property));
     }
 
     /** Returns a query for each table, for the attribute's greatest value or the least. */

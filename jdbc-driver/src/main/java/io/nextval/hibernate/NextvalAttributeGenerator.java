@@ -24,6 +24,7 @@ public final class NextvalAttributeGenerator
 
     private transient @Nullable AttributeNumbers numbers;
     private transient @Nullable Definition definition;
+    private transient @Nullable Finality finality;
 
     /** Creates a generator; called by Hibernate. */
     public NextvalAttributeGenerator() {}
@@ -37,6 +38,14 @@ public final class NextvalAttributeGenerator
                         context.getProperty().getType().getReturnedClass(),
                         "a number",
                         definition.where());
+        if (!definition.when().isEmpty()) {
+            finality =
+                    new Finality(
+                            definition,
+                            context.getPersistentClass() == null
+                                    ? member.getDeclaringClass()
+                                    : context.getPersistentClass().getMappedClass());
+        }
         numbers =
                 AttributeNumbers.of(
                         context.getServiceRegistry(),
@@ -44,18 +53,24 @@ public final class NextvalAttributeGenerator
     }
 
     @Override
-    public Object generate(
+    public @Nullable Object generate(
             SharedSessionContractImplementor session,
             Object owner,
             @Nullable Object current,
             EventType event) {
-        return current == null || requireNonNull(definition).isUnset(current)
-                ? requireNonNull(numbers).next(session, owner)
-                : current;
+        if (current == null || requireNonNull(definition).isUnset(current)) {
+            return finality == null || finality.isFinal(owner)
+                    ? requireNonNull(numbers).next(session, owner)
+                    : current;
+        }
+        if (event == EventType.INSERT && requireNonNull(definition).settle()) {
+            requireNonNull(numbers).adopt(session, owner, current);
+        }
+        return current;
     }
 
     @Override
     public EnumSet<EventType> getEventTypes() {
-        return EventTypeSets.INSERT_ONLY;
+        return finality == null ? EventTypeSets.INSERT_ONLY : EventTypeSets.INSERT_AND_UPDATE;
     }
 }

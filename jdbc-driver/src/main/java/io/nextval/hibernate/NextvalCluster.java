@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.hibernate.ArgumentAttribute.Role;
 import io.nextval.jdbc.NextvalDriver;
 
@@ -13,6 +15,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +35,13 @@ import javax.sql.DataSource;
 final class NextvalCluster implements Service, Stoppable {
     private static final long serialVersionUID = 1L;
     private static final String NO_PERMISSION = "42501";
+    private static final String VOID_KEY = "01NV3";
+    private static final String OTHER_PERIOD = "01NV6";
 
     private final transient ClusterSettings settings;
     private final transient Advice advice = new Advice();
+    private final transient AccountCalls accounts = new AccountCalls(this);
+    private final transient Settlements settlements = new Settlements(accounts);
     private final transient ReentrantLock lock = new ReentrantLock();
 
     // What follows is guarded by the lock.
@@ -84,6 +91,18 @@ final class NextvalCluster implements Service, Stoppable {
 
     Advice advice() {
         return advice;
+    }
+
+    AccountCalls accounts() {
+        return accounts;
+    }
+
+    Settlements settlements() {
+        return settlements;
+    }
+
+    int settleSeconds() {
+        return settings.settleSeconds();
     }
 
     SchemaAction schemaAction() {
@@ -146,10 +165,25 @@ final class NextvalCluster implements Service, Stoppable {
                 ask.setString(index++, value);
             }
             try (ResultSet row = ask.executeQuery()) {
+                refuseUnusable(definition, function, ask.getWarnings());
                 Advice.warnings(definition, ask.getWarnings());
                 row.next();
                 return row.getString(1);
             }
+        }
+    }
+
+    /**
+     * A text names its period, but a bare number in a row of another period would be a duplicate.
+     */
+    private static void refuseUnusable(
+            Definition definition, String function, @Nullable SQLWarning warning)
+            throws SQLException {
+        String state = warning == null || !definition.settle() ? "" : warning.getSQLState();
+        if (VOID_KEY.equals(state)
+                || (OTHER_PERIOD.equals(state) && !function.equals("nextcode"))) {
+            throw new SQLException(
+                    definition.where() + ": " + requireNonNull(warning).getMessage(), "55000");
         }
     }
 
@@ -187,7 +221,8 @@ final class NextvalCluster implements Service, Stoppable {
                 wanted.checkCreatable();
                 statement.execute(
                         definition(sequence, startWith, wanted.incrementBy())
-                                + wanted.options().sql());
+                                + wanted.options().sql()
+                                + (wanted.settle() ? " WITH ACCOUNTS" : ""));
             }
         }
     }
@@ -272,7 +307,7 @@ final class NextvalCluster implements Service, Stoppable {
         }
     }
 
-    private Connection open() throws SQLException {
+    Connection open() throws SQLException {
         DataSource source = settings.dataSource();
         if (source != null) {
             return source.getConnection();

@@ -1,5 +1,7 @@
 package io.nextval.hibernate;
 
+import static java.util.Objects.requireNonNull;
+
 import org.hibernate.MappingException;
 import org.hibernate.SessionFactory;
 import org.hibernate.SessionFactoryObserver;
@@ -9,7 +11,9 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.integrator.spi.Integrator;
 import org.hibernate.mapping.PersistentClass;
 import org.hibernate.service.spi.SessionFactoryServiceRegistry;
+import org.jspecify.annotations.Nullable;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -42,6 +46,7 @@ public final class NextvalMappings implements Integrator {
 
         private final transient Metadata metadata;
         private final transient Set<AnnotatedMember> members;
+        private transient @Nullable OpenNumberSweeper sweeper;
 
         Built(Metadata metadata, Set<AnnotatedMember> members) {
             this.metadata = metadata;
@@ -65,8 +70,57 @@ public final class NextvalMappings implements Integrator {
                 }
             }
             attributes.forEach(attribute -> checkArguments(attribute, factory));
+            List<MappedAttribute> fixed =
+                    attributes.stream().filter(each -> each.definition().isFixed()).toList();
+            fixed.forEach(Built::checkFixed);
             NumberListeners.register(factory, metadata, attributes);
             new SequencePlaces(cluster, factory).prepare(attributes);
+            if (!fixed.isEmpty()) {
+                Set<String> names = new HashSet<>();
+                for (MappedAttribute each : fixed) {
+                    PersistentClass entity = requireNonNull(each.entity());
+                    names.add(entity.getEntityName());
+                    entity.getSubclasses().forEach(subclass -> names.add(subclass.getEntityName()));
+                }
+                new SettlementListeners(cluster.settlements(), names)
+                        .addTo(factory.getEventEngine().getListenerRegistry());
+                sweeper =
+                        OpenNumberSweeper.start(
+                                cluster,
+                                factory,
+                                fixed.stream().filter(each -> each.definition().settle()).toList());
+            }
+        }
+
+        @Override
+        public void sessionFactoryClosing(SessionFactory closing) {
+            if (sweeper != null) {
+                sweeper.stop();
+            }
+        }
+
+        private static void checkFixed(MappedAttribute attribute) {
+            Definition definition = attribute.definition();
+            boolean drafts = !definition.when().isEmpty();
+            String problem =
+                    !attribute.isTopLevel()
+                            ? "settle and when do not work in an embeddable or a composite id; move the attribute into the entity"
+                            : drafts && attribute.isId()
+                                    ? "a draft needs its id, so when does not work here; put the number into another attribute"
+                                    : drafts
+                                                    && definition.key().isEmpty()
+                                                    && !requireNonNull(attribute.entity())
+                                                            .isVersioned()
+                                            ? "with when, two transactions could each give the draft a number; set key, for example to the id, or add a @Version attribute"
+                                            : drafts
+                                                            && !requireNonNull(attribute.property())
+                                                                    .getValue()
+                                                                    .hasAnyUpdatableColumns()
+                                                    ? "with when, an UPDATE stores the number; remove updatable = false"
+                                                    : null;
+            if (problem != null) {
+                throw new MappingException(definition.where() + ": " + problem);
+            }
         }
 
         private void checkArguments(MappedAttribute attribute, SessionFactoryImplementor factory) {

@@ -84,6 +84,25 @@ public @interface NextvalSequence {
     String date() default "";
 
     /**
+     * Whether the number follows the transaction, in a sequence WITH ACCOUNTS. After a commit, the
+     * number is settled. After a rollback, a number with a {@link #key()} stays open for the retry,
+     * and one without is voided. If the outcome is unknown, it stays open. A background thread
+     * settles the open numbers whose rows exist, so a crash needs no application code.
+     *
+     * <p>The insert fails if its number is void. A failure to settle is logged, and never fails the
+     * transaction. The attribute must be the entity's id or a top-level attribute.
+     */
+    boolean settle() default false;
+
+    /**
+     * The name of the entity's attribute or method that says whether the document is final. A draft
+     * gets no number; the insert or update that makes it final draws one, once. A boolean must be
+     * true, and any other value must not be null. The entity needs a {@link #key()} or a
+     * {@code @Version}, so that two concurrent transactions cannot each store a number.
+     */
+    String when() default "";
+
+    /**
      * The start value, used when the sequence is created. If existing rows already have this value
      * or a later one, the sequence starts after them.
      */

@@ -135,14 +135,17 @@ final class NumberedEntity {
      */
     void checkNotUpdatable(Object entity, @Nullable Object[] stored) {
         for (Numbered number : numbers) {
-            if (!number.isUpdatable() && differs(number, entity, stored)) {
+            if ((!number.isUpdatable() || number.definition().isFixed())
+                    && differs(number, entity, stored)) {
                 restoreIfMissing(number, entity, stored);
                 if (differs(number, entity, stored)) {
                     throw new HibernateException(
                             change(number, entity, stored)
-                                    + ", but Hibernate does not update this column; assign the"
-                                    + " number before the entity is inserted, or change it with"
-                                    + " an HQL or SQL UPDATE");
+                                    + (number.definition().isFixed()
+                                            ? ", but with settle or when, only Nextval assigns the number after the insert"
+                                            : ", but Hibernate does not update this column; assign the"
+                                                    + " number before the entity is inserted, or change it with"
+                                                    + " an HQL or SQL UPDATE"));
                 }
             }
         }

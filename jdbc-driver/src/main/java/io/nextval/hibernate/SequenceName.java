@@ -1,6 +1,7 @@
 package io.nextval.hibernate;
 
 import org.hibernate.MappingException;
+import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 
@@ -29,6 +30,21 @@ record SequenceName(String schema, String name) {
     /** With this tenant's identifier, exactly as it is, in the places for it. */
     SequenceName withTenant(String tenant) {
         return new SequenceName(schema.replace(TENANT, tenant), name.replace(TENANT, tenant));
+    }
+
+    /**
+     * The tenant whose sequence has that name; null if there is none. Any schema fits an empty one.
+     */
+    @Nullable String tenantOf(SequenceName actual) {
+        String pattern = schema + '\0' + name;
+        String text = (schema.isEmpty() ? "" : actual.schema) + '\0' + actual.name;
+        int start = pattern.indexOf(TENANT);
+        for (int end = start + 1; end <= text.length(); end++) {
+            if (pattern.replace(TENANT, text.substring(start, end)).equals(text)) {
+                return text.substring(start, end);
+            }
+        }
+        return null;
     }
 
     /** Returns the name as a statement has it. */

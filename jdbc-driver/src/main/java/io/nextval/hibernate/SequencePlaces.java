@@ -103,6 +103,16 @@ final class SequencePlaces {
                 actual.hasCounters() ? cluster.hasNoCounter(name) : Objects.equals(next, 1L);
         for (MappedAttribute each : users) {
             compareOptions(each, actual);
+            if (each.definition().settle() && cluster.accounts().withAccounts(name) == null) {
+                throw new SchemaManagementException(
+                        "Schema validation: "
+                                + each.definition().where()
+                                + " has settle = true, but the sequence ["
+                                + name
+                                + "] keeps no accounts that this user may read; run ALTER SEQUENCE "
+                                + name.readable()
+                                + " WITH ACCOUNTS, or grant USAGE on it");
+            }
             cluster.advice().compareStep(each.definition(), name, step);
             if (isUnused) {
                 warnOfRepeats(each, actual);

@@ -46,8 +46,7 @@ final class SeriesCatalog {
     }
 
     /** Returns the schemas in which a draw looks for the sequence, in order. */
-    private static List<String> schemas(Connection connection, SequenceName sequence)
-            throws SQLException {
+    static List<String> schemas(Connection connection, SequenceName sequence) throws SQLException {
         if (!sequence.schema().isEmpty()) {
             return List.of(sequence.schema());
         }

@@ -4,6 +4,7 @@ import io.nextval.hibernate.NextvalSequence.Period;
 
 import org.hibernate.MappingException;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -43,6 +44,16 @@ record SeriesOptions(
     /** Whether the values come from counters, so that the sequence's own last value is unused. */
     boolean hasCounters() {
         return withSeries || isDated();
+    }
+
+    /** The first day of a date's period. Requires a period. */
+    LocalDate periodStart(LocalDate date) {
+        return switch (per) {
+            case YEAR ->
+                    date.minusMonths(startingMonth - 1).withDayOfYear(1).withMonth(startingMonth);
+            case MONTH -> date.withDayOfMonth(1);
+            default -> date;
+        };
     }
 
     /** Returns the clauses for CREATE SEQUENCE, each with a leading space. */

@@ -2,12 +2,7 @@ package io.nextval.hibernate;
 
 import org.jspecify.annotations.Nullable;
 
-import java.lang.ref.Reference;
-import java.lang.ref.ReferenceQueue;
-import java.lang.ref.WeakReference;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The numbers with which entities were written, which Hibernate does not keep in a stateless
@@ -15,27 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 final class WrittenStates {
-    /** Compares by identity, because an entity's hash code may depend on its id or its number. */
-    private static final class Key extends WeakReference<Object> {
-        private final int hash;
-
-        Key(Object entity, @Nullable ReferenceQueue<Object> queue) {
-            super(entity, queue);
-            this.hash = System.identityHashCode(entity);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            Object entity = get();
-            return this == other
-                    || (entity != null && other instanceof Key key && key.refersTo(entity));
-        }
-
-        @Override
-        public int hashCode() {
-            return hash;
-        }
-    }
 
     private static final class Written {
         final @Nullable Object id;
@@ -47,24 +21,20 @@ final class WrittenStates {
         }
     }
 
-    private final Map<Key, Written> entries = new ConcurrentHashMap<>();
-    private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
+    private final WeakIdentityMap<Written> entries = new WeakIdentityMap<>();
 
     /** Records a state. Neither it nor the id may refer to the entity, which would then stay. */
     void put(Object entity, @Nullable Object id, @Nullable Object[] state) {
-        for (Reference<?> each = collected.poll(); each != null; each = collected.poll()) {
-            entries.remove((Key) each);
-        }
-        entries.put(new Key(entity, collected), new Written(id, state));
+        entries.put(entity, new Written(id, state));
     }
 
     void remove(Object entity) {
-        entries.remove(new Key(entity, null));
+        entries.remove(entity);
     }
 
     /** Returns null if this object was not written with this id. */
     @Nullable Object @Nullable [] get(Object entity, @Nullable Object id) {
-        Written written = entries.get(new Key(entity, null));
+        Written written = entries.get(entity);
         return written != null && Objects.equals(written.id, id) ? written.state : null;
     }
 }

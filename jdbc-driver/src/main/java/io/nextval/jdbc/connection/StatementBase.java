@@ -1,5 +1,6 @@
 package io.nextval.jdbc.connection;
 
+import io.nextval.client.CallMetrics;
 import io.nextval.client.Client;
 import io.nextval.client.ClientException;
 import io.nextval.client.Deadline;
@@ -198,6 +199,15 @@ abstract class StatementBase extends StatementSettings {
     /** Runs a program, with what was done before it left as it is. */
     final boolean runNext(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException {
+        return CallMetrics.OF_JVM == null || batchRun != null
+                ? runOnPath(program, parameters)
+                : Measured.run(
+                        StatementBatch.draws(program) ? "draw" : "other",
+                        () -> runOnPath(program, parameters));
+    }
+
+    private boolean runOnPath(PreparedProgram program, @Nullable Object[] parameters)
+            throws SQLException {
         checkGiven(program, parameters);
         deadline.start(timeoutNanos());
         try {
@@ -208,7 +218,7 @@ abstract class StatementBase extends StatementSettings {
         } catch (ClientException e) {
             PreparedProgram next = PathSearch.next(this, program, e);
             if (next != null) {
-                return runNext(next, parameters);
+                return runOnPath(next, parameters);
             }
             throw translated(NamePositions.placed(e, program));
         } finally {
@@ -339,7 +349,7 @@ abstract class StatementBase extends StatementSettings {
         BatchRun run = new BatchRun(this, batch.take(), keyRows);
         batchRun = run;
         try {
-            return run.run();
+            return Measured.run("batch", run::run);
         } finally {
             batchRun = null;
             updateCount = -1;
@@ -360,26 +370,25 @@ abstract class StatementBase extends StatementSettings {
     }
 
     final void warn(List<Notice> notices) {
-        if (notices.isEmpty()) {
-            return;
+        if (!notices.isEmpty()) {
+            warnings().add(notices);
+            connection.warn(notices);
         }
-        if (warnings == null) {
-            warnings = new Warnings();
-        }
-        warnings.add(notices);
-        connection.warn(notices);
     }
 
     /** Keeps the warnings of every key of a batch: the caller must learn of each void number. */
     final void warnOfKey(List<Notice> notices) {
-        if (notices.isEmpty()) {
-            return;
+        if (!notices.isEmpty()) {
+            warnings().addAll(notices);
+            connection.warn(notices);
         }
+    }
+
+    private Warnings warnings() {
         if (warnings == null) {
             warnings = new Warnings();
         }
-        warnings.addAll(notices);
-        connection.warn(notices);
+        return warnings;
     }
 
     final long timeoutNanos() {

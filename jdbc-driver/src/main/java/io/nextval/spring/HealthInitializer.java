@@ -1,0 +1,104 @@
+package io.nextval.spring;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.List;
+
+/**
+ * Adds the health indicator {@code nextval} to an application that has Actuator, and gives
+ * Hibernate a {@code nextval.url}. Called by the thread that starts the application.
+ *
+ * <p>Spring Boot 4 has moved the health classes to another package, so one jar can implement both
+ * only by reflection.
+ */
+public final class HealthInitializer
+        implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+    private static final String BEAN = "nextvalHealthIndicator";
+    private static final String PREFIX = "spring.jpa.properties.nextval.";
+    private static final List<String> PACKAGES =
+            List.of(
+                    "org.springframework.boot.health.contributor.",
+                    "org.springframework.boot.actuate.health.");
+
+    /** Called by Spring Boot. */
+    public HealthInitializer() {}
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        // Later, when all property sources are there.
+        context.addBeanFactoryPostProcessor(new Registration(context));
+    }
+
+    private record Registration(ConfigurableApplicationContext context)
+            implements BeanFactoryPostProcessor {
+        @Override
+        public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+            Binder settings = Binder.get(context.getEnvironment());
+            String url = settings.bind(PREFIX + "url", String.class).orElse("");
+            boolean enabled =
+                    settings.bind("management.health.nextval.enabled", Boolean.class)
+                            .orElse(
+                                    settings.bind(
+                                                    "management.health.defaults.enabled",
+                                                    Boolean.class)
+                                            .orElse(true));
+            for (String classes : PACKAGES) {
+                if (enabled
+                        && !url.isBlank()
+                        && !beans.containsBean(BEAN)
+                        && ClassUtils.isPresent(
+                                classes + "HealthIndicator", context.getClassLoader())) {
+                    ClusterHealth cluster =
+                            new ClusterHealth(
+                                    url.strip(),
+                                    text(settings, "user"),
+                                    text(settings, "password"));
+                    beans.registerSingleton(
+                            BEAN,
+                            indicator(
+                                    ClassUtils.resolveClassName(
+                                            classes + "HealthIndicator", context.getClassLoader()),
+                                    cluster));
+                }
+            }
+        }
+
+        private static @Nullable String text(Binder settings, String name) {
+            String text = settings.bind(PREFIX + name, String.class).orElse("").strip();
+            return text.isEmpty() ? null : text;
+        }
+    }
+
+    private static Object indicator(Class<?> type, ClusterHealth cluster) {
+        InvocationHandler handler =
+                (proxy, method, arguments) ->
+                        method.isDefault()
+                                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                                : switch (method.getName()) {
+                                    case "equals" -> proxy == arguments[0];
+                                    case "hashCode" -> System.identityHashCode(proxy);
+                                    case "toString" -> BEAN;
+                                    default -> health(method.getReturnType(), cluster.problem());
+                                };
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
+    }
+
+    private static Object health(Class<?> health, @Nullable String problem)
+            throws ReflectiveOperationException {
+        Object builder = health.getMethod(problem == null ? "up" : "down").invoke(null);
+        if (problem != null) {
+            builder.getClass()
+                    .getMethod("withDetail", String.class, Object.class)
+                    .invoke(builder, "error", problem);
+        }
+        return builder.getClass().getMethod("build").invoke(builder);
+    }
+}

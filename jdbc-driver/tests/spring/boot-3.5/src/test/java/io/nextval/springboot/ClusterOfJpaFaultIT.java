@@ -1,0 +1,110 @@
+package io.nextval.springboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.nextval.postgres.PostgresServer;
+import io.nextval.purchases.Bill;
+import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Sql;
+import io.nextval.testkit.TestCluster;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+
+import jakarta.persistence.EntityManager;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Transactions, metrics and health of an application that has only {@code nextval.url}. */
+@Timeout(240)
+final class ClusterOfJpaFaultIT {
+    private static final String HEALTH = "/actuator/health";
+
+    @RegisterExtension final Clusters clusters = new Clusters();
+
+    @Test
+    void followsTransactionsAndReportsTheCluster() throws Exception {
+        TestCluster cluster = clusters.start(1);
+        try (EmbeddedPostgres postgres = PostgresServer.start();
+                ConfigurableApplicationContext context =
+                        Application.startWeb(
+                                List.of(JpaIT.WithPurchases.class),
+                                "spring.datasource.url="
+                                        + postgres.getJdbcUrl("postgres", "postgres"),
+                                "spring.jpa.hibernate.ddl-auto=update",
+                                "spring.jpa.properties.nextval.url="
+                                        + cluster.url()
+                                        + "?retryTimeout=10000")) {
+            EntityManager entities = context.getBean(EntityManager.class);
+            TransactionTemplate transaction =
+                    new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+            transaction.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+            transaction.executeWithoutResult(
+                    outer -> {
+                        entities.persist(new Bill());
+                        transaction.executeWithoutResult(inner -> entities.persist(new Bill()));
+                        outer.setRollbackOnly();
+                    });
+            assertThat(
+                            Sql.rows(
+                                    cluster.url(),
+                                    "SELECT number, state FROM nextval.numbers ORDER BY number"))
+                    .containsExactly("1|void", "2|settled");
+
+            MeterRegistry meters = context.getBean(MeterRegistry.class);
+            assertThat(meters.get("nextval.driver.calls").tag("kind", "draw").timer().count())
+                    .isEqualTo(2);
+            assertThat(
+                            meters.get("nextval.driver.calls")
+                                    .tag("kind", "draw")
+                                    .timer()
+                                    .totalTime(TimeUnit.SECONDS))
+                    .isBetween(1e-6, 240.0);
+            assertThat(Sql.failure(cluster.url(), "SELECT setval('bills', 0)").getSQLState())
+                    .isEqualTo("22003");
+            assertThat(
+                            meters.get("nextval.driver.errors")
+                                    .tag("sqlstate", "22003")
+                                    .counter()
+                                    .count())
+                    .isEqualTo(1);
+
+            Web web = new Web(context);
+            awaitHealth(web, 200);
+            assertThat(web.get(HEALTH + "/nextval").body()).contains("UP");
+            cluster.killAll();
+            awaitHealth(web, 503);
+            CompletableFuture<Void> waiting =
+                    CompletableFuture.runAsync(
+                            () ->
+                                    transaction.executeWithoutResult(
+                                            status -> entities.persist(new Bill())));
+            await().atMost(Duration.ofSeconds(60))
+                    .until(
+                            () ->
+                                    waiting.isDone()
+                                            || meters.get("nextval.driver.retries")
+                                                            .counter()
+                                                            .count()
+                                                    > 0);
+            assertThat(meters.get("nextval.driver.retries").counter().count()).isPositive();
+            cluster.restartAll();
+            awaitHealth(web, 200);
+        }
+    }
+
+    private static void awaitHealth(Web web, int status) {
+        await().atMost(Duration.ofSeconds(90)).until(() -> web.get(HEALTH).statusCode() == status);
+    }
+}
