@@ -16,7 +16,7 @@ public record Run(int exitCode, String output, String errors) {
     private static final long LIMIT_SECONDS = Timeouts.seconds(90);
 
     /** Runs a command in a directory, with the Java that runs this. */
-    static Run of(String command, Path folder, Map<String, String> variables)
+    public static Run of(String command, Path folder, Map<String, String> variables)
             throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
         Map<String, String> environment = builder.environment();

@@ -1,149 +1,192 @@
 package io.nextval.examples.invoices;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.nextval.examples.harness.Readme;
+import io.nextval.examples.harness.Run;
+import io.nextval.testkit.ClientProcess;
 import io.nextval.testkit.Clusters;
+import io.nextval.testkit.Distribution;
+import io.nextval.testkit.NodeProcess;
+import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 
-/** Runs the example as its README says, and then under load while the leader is killed. */
-@Timeout(300)
+/**
+ * Runs the example as its README says, and then a drill: faults under load, the loss of the
+ * cluster, and one restore.
+ */
+@Timeout(400)
 final class InvoicesFaultIT {
     private static final String FAST_START = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
     private static final int KILLED = 137;
-    private static final int CLERKS = 4;
-    private static final int INVOICES_EACH = 25;
-    private static final int KILL_AFTER = 30;
-    private static final LocalDate MARCH = LocalDate.of(2027, 3, 31);
-    private static final LocalDate APRIL = LocalDate.of(2027, 4, 1);
+    private static final List<String> INSTANCES = List.of("a", "b");
+    private static final String QUERY =
+            "SELECT tenant AS series, code, issued_on AS on_date, order_id AS key FROM invoice";
+    private static final String OF_TENANTS = " FROM invoice WHERE tenant LIKE 'tenant %'";
+    private static final String NUMBER = "substr(code, 11)::int";
 
     @RegisterExtension final Clusters clusters = new Clusters();
 
+    private final Map<String, ClientProcess> running = new HashMap<>();
+    private final Map<String, AtomicInteger> issued = new HashMap<>();
+    private TestCluster cluster;
+    private String database = "";
+
+    @AfterEach
+    void killApplications() {
+        running.values().forEach(ClientProcess::close);
+    }
+
     @Test
-    void noNumberIsMissingAfterTheDeathOfTheLeaderAndOfAClerk() throws Exception {
-        TestCluster cluster = clusters.start(3);
+    void noNumberIsMissingAfterTheDeathOfTheLeaderAndOfAClerk(@TempDir Path directory)
+            throws Exception {
+        cluster = clusters.start(3);
         try (EmbeddedPostgres postgres =
                 EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {
-            String database = postgres.getJdbcUrl("postgres", "postgres");
+            database = postgres.getJdbcUrl("postgres", "postgres");
             Readme readme = Readme.ofThisModule();
-            Map<String, String> variables =
-                    Map.of(
-                            "URL",
-                            cluster.url(),
-                            "DATABASE",
+            readme.assertShows(readme.run(variables()), "States as of .*", "jdbc:postgresql:\\S*");
+
+            INSTANCES.forEach(this::start);
+            awaitMoreInvoices();
+            assertThat(cluster.leaderOf(cluster.groupOf("invoices")).kill()).isEqualTo(KILLED);
+            awaitMoreInvoices();
+            INSTANCES.forEach(this::kill);
+            INSTANCES.forEach(this::start);
+            awaitMoreInvoices();
+            Path dump = directory.resolve("backup.sql");
+            assertExit(0, "dump \"$URL\" -o " + dump);
+            awaitMoreInvoices();
+            cluster.killTogether(cluster.nodes().stream().filter(NodeProcess::alive).toList());
+            INSTANCES.forEach(this::kill);
+
+            List<String> highest =
+                    Sql.rows(
                             database,
-                            "JAVA_TOOL_OPTIONS",
-                            FAST_START);
-            readme.assertShows(readme.run(variables));
+                            "SELECT tenant, max(" + NUMBER + ")" + OF_TENANTS + " GROUP BY tenant");
+            cluster = clusters.start(1);
+            assertExit(
+                    0,
+                    "restore \"$URL\" --from "
+                            + dump
+                            + " --documents \"invoices=$DATABASE\" --query 'invoices="
+                            + QUERY
+                            + "'");
+            INSTANCES.forEach(this::start);
+            awaitMoreInvoices();
+            running.values().forEach(application -> assertThat(application.end()).isZero());
 
-            try (ConfigurableApplicationContext application =
-                    new SpringApplicationBuilder(InvoicesApplication.class)
-                            .run("--URL=" + cluster.url(), "--DATABASE=" + database)) {
-                InvoiceService invoices = application.getBean(InvoiceService.class);
-                Accounts accounts = application.getBean(Accounts.class);
-                JdbcClient tables = application.getBean(JdbcClient.class);
-                sendWhileTheLeaderIsKilled(invoices, cluster);
-                assertNoGaps(tables, accounts, MARCH, "INV/26-27/");
-                assertNoGaps(tables, accounts, APRIL, "INV/27-28/");
-                assertThatRacingClerksShareOneInvoice(invoices);
-                assertThatRecoveryVoidsTheNumberOfACancelledInvoice(invoices, accounts, tables);
-            }
+            assertNoDuplicateAndNoJump(highest);
+            assertExit(0, audit(QUERY));
+            assertThatTheAuditFindsPlantedDiscrepancies();
         }
     }
 
-    private static void sendWhileTheLeaderIsKilled(InvoiceService invoices, TestCluster cluster)
-            throws Exception {
-        cluster.awaitLeadersWhereTheyBelong();
-        int group = cluster.groupOf("invoices");
-        AtomicInteger sent = new AtomicInteger();
-        concurrently(
-                () -> {
-                    for (int i = 0; i < INVOICES_EACH; i++) {
-                        invoices.send(invoices.purchase("initech", MARCH));
-                        invoices.send(invoices.purchase("initech", APRIL));
-                        if (sent.incrementAndGet() == KILL_AFTER) {
-                            assertThat(cluster.leaderOf(group).kill()).isEqualTo(KILLED);
-                        }
-                    }
-                    return "done";
-                });
+    private void start(String name) {
+        AtomicInteger count = new AtomicInteger();
+        issued.put(name, count);
+        running.put(
+                name,
+                new ClientProcess(
+                        BusyApplication.class.getName(),
+                        List.of(name, "--URL=" + cluster.url(), "--DATABASE=" + database),
+                        line -> count.addAndGet(line.startsWith("issued ") ? 1 : 0)));
     }
 
-    /** The database and the cluster's accounts both have each number of the fiscal year once. */
-    private static void assertNoGaps(
-            JdbcClient tables, Accounts accounts, LocalDate day, String prefix) {
-        int count = CLERKS * INVOICES_EACH;
-        List<String> expected =
-                IntStream.rangeClosed(1, count)
-                        .mapToObj(n -> prefix + "%06d".formatted(n))
-                        .toList();
-        String sql =
-                "SELECT code FROM invoice WHERE tenant = 'initech' AND issued_on = ? ORDER BY number";
-        assertThat(tables.sql(sql).param(day).query(String.class).list()).isEqualTo(expected);
-
-        LocalDate start = LocalDate.of(day.minusMonths(3).getYear(), 4, 1);
-        Accounts.Summary summary = new Accounts.Summary("initech", start, count, 0, 0);
-        assertThat(accounts.summaries()).contains(summary);
-        assertThat(accounts.lines(summary)).extracting(Accounts.Line::code).isEqualTo(expected);
+    private void kill(String name) {
+        running.get(name).close();
+        assertThat(running.get(name).end()).isEqualTo(KILLED);
     }
 
-    private static void assertThatRacingClerksShareOneInvoice(InvoiceService invoices)
-            throws Exception {
-        long purchase = invoices.purchase("hooli", APRIL);
-        assertThat(concurrently(() -> invoices.send(purchase).code))
-                .containsOnly("INV/27-28/000001");
-        assertThat(invoices.send(invoices.purchase("hooli", APRIL)).code)
-                .isEqualTo("INV/27-28/000002");
-        assertThatThrownBy(() -> invoices.cancel(purchase, "too late"))
-                .hasMessage("INV/27-28/000001 is already SENT");
-    }
-
-    /** The UPDATE leaves what a crash between the commit and the call of void would leave. */
-    private static void assertThatRecoveryVoidsTheNumberOfACancelledInvoice(
-            InvoiceService invoices, Accounts accounts, JdbcClient tables) {
-        long purchase = invoices.purchase("umbrella", APRIL);
-        invoices.issue(purchase);
-        tables.sql("UPDATE invoice SET status = 'CANCELLED', reason = 'typo' WHERE purchase_id = ?")
-                .param(purchase)
-                .update();
-        assertThat(accounts.openPurchases()).containsExactly(purchase);
-
-        assertThat(invoices.recover()).isEmpty();
-        assertThat(accounts.summaries()).contains(new Accounts.Summary("umbrella", APRIL, 0, 1, 0));
-    }
-
-    private static List<String> concurrently(Callable<String> clerk) throws Exception {
-        ExecutorService pool = Executors.newFixedThreadPool(CLERKS);
-        try {
-            List<String> results = new ArrayList<>();
-            for (Future<String> each : pool.invokeAll(Collections.nCopies(CLERKS, clerk))) {
-                results.add(each.get());
-            }
-            return results;
-        } finally {
-            pool.shutdownNow();
+    /** Waits until each instance has served every tenant again. */
+    private void awaitMoreInvoices() {
+        for (AtomicInteger count : issued.values()) {
+            int wanted = count.get() + BusyApplication.THREADS * (BusyApplication.TENANTS + 1);
+            await().atMost(Duration.ofSeconds(180)).until(() -> count.get() >= wanted);
         }
+    }
+
+    private void assertNoDuplicateAndNoJump(List<String> highestAtTheLoss) throws SQLException {
+        assertThat(Sql.rows(database, "SELECT tenant, code FROM invoice")).doesNotHaveDuplicates();
+        assertThat(highestAtTheLoss).hasSize(BusyApplication.TENANTS);
+        assertThat(Sql.rows(database, "SELECT tenant, " + NUMBER + " - 1" + OF_TENANTS))
+                .as("each tenant continues with its next number")
+                .containsAll(highestAtTheLoss);
+
+        // A transaction that was open at the loss misses its number, if a later one was committed.
+        List<String> missing =
+                Sql.rows(
+                        database,
+                        "SELECT tenant, generate_series(1, max("
+                                + NUMBER
+                                + "))"
+                                + OF_TENANTS
+                                + " GROUP BY tenant EXCEPT SELECT tenant, "
+                                + NUMBER
+                                + OF_TENANTS);
+        assertThat(missing).hasSizeLessThanOrEqualTo(INSTANCES.size() * BusyApplication.THREADS);
+        assertThat(
+                        Sql.rows(
+                                cluster.url(),
+                                "SELECT sum(count) FROM nextval.numbers WHERE state <> 'settled'"))
+                .containsExactly(missing.isEmpty() ? "" : "" + missing.size());
+        System.out.println(
+                "invoices: "
+                        + Sql.rows(database, "SELECT count(*) FROM invoice")
+                        + "; skipped numbers: "
+                        + missing);
+    }
+
+    private void assertThatTheAuditFindsPlantedDiscrepancies() throws Exception {
+        String draw =
+                "SELECT nextcode('invoices', series => 'planted', on_date => '2026-05-01', key => '%s')";
+        String add = QUERY + " UNION ALL SELECT '%s', 'INV/26-27/%06d', '2026-05-01', '%s'";
+        Sql.execute(cluster.url(), draw.formatted("cancelled"));
+        Sql.execute(
+                cluster.url(),
+                "SELECT void('invoices', key => 'cancelled', series => 'planted', reason => 'cancelled')");
+        assertFinds("duplicate", add.formatted("acme", 1, "order 2"));
+        assertFinds("document without an account", add.formatted("acme", 2, "forged"));
+        assertFinds("void number on a document", add.formatted("planted", 1, "cancelled"));
+        assertFinds("settled number without a document", QUERY + " WHERE order_id <> 'a0-7'");
+        Sql.execute(cluster.url(), draw.formatted("abandoned"));
+        assertFinds("old open number", QUERY);
+    }
+
+    private void assertFinds(String problem, String query) throws Exception {
+        assertThat(assertExit(1, audit(query)).output())
+                .contains("discrepancies: 1.", "  " + problem + "  ");
+    }
+
+    private static String audit(String query) {
+        return "audit \"$URL\" --sequence invoices --open-minutes 0 --documents \"$DATABASE\" --query \""
+                + query
+                + "\"";
+    }
+
+    private Run assertExit(int exitCode, String arguments) throws Exception {
+        Run run = Run.of("bin/nextval " + arguments, Distribution.find().directory(), variables());
+        assertThat(run.exitCode()).as("%s%s", run.output(), run.errors()).isEqualTo(exitCode);
+        return run;
+    }
+
+    private Map<String, String> variables() {
+        return Map.of("URL", cluster.url(), "DATABASE", database, "JAVA_TOOL_OPTIONS", FAST_START);
     }
 }
