@@ -166,7 +166,7 @@ final class SequenceCalls {
             return new ReserveCommand(ticket, "public", name, count, 50);
         } else if (kind < 80 || (!d.accounts() && !choose.oneIn(8))) {
             return addKey(ticket, d);
-        } else if (kind < 85) {
+        } else if (kind < 85 && mayLoad) {
             return endDocuments(ticket, d);
         } else if (kind < 90) {
             return selected(
