@@ -117,7 +117,15 @@ public final class NextvalMappings implements Integrator {
                                                                     .getValue()
                                                                     .hasAnyUpdatableColumns()
                                                     ? "with when, an UPDATE stores the number; remove updatable = false"
-                                                    : null;
+                                                    : drafts
+                                                                    && !definition.isPrimitive()
+                                                                    && !requireNonNull(
+                                                                                    attribute
+                                                                                            .property())
+                                                                            .getValue()
+                                                                            .isNullable()
+                                                            ? "a draft has no number, so its column must allow NULL; remove nullable = false"
+                                                            : null;
             if (problem != null) {
                 throw new MappingException(definition.where() + ": " + problem);
             }

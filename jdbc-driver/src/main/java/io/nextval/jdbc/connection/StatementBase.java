@@ -199,7 +199,7 @@ abstract class StatementBase extends StatementSettings {
     /** Runs a program, with what was done before it left as it is. */
     final boolean runNext(PreparedProgram program, @Nullable Object[] parameters)
             throws SQLException {
-        return CallMetrics.OF_JVM == null || batchRun != null
+        return (CallMetrics.OF_JVM == null || batchRun != null)
                 ? runOnPath(program, parameters)
                 : Measured.run(
                         StatementBatch.draws(program) ? "draw" : "other",

@@ -36,17 +36,15 @@ public final class Texts {
     /** Null for what is no time. */
     static @Nullable Instant instant(String text, ZoneId zone) {
         try {
-            TemporalAccessor read =
-                    READ.parseBest(
-                            text.trim(),
-                            OffsetDateTime::from,
-                            LocalDateTime::from,
-                            LocalDate::from);
-            if (read instanceof OffsetDateTime time) {
-                return time.toInstant();
+            // Not parseBest, which throws an exception for each form that does not fit.
+            TemporalAccessor read = READ.parse(text.trim());
+            if (read.isSupported(ChronoField.OFFSET_SECONDS)) {
+                return OffsetDateTime.from(read).toInstant();
             }
             LocalDateTime local =
-                    read instanceof LocalDate day ? day.atStartOfDay() : LocalDateTime.from(read);
+                    read.isSupported(ChronoField.HOUR_OF_DAY)
+                            ? LocalDateTime.from(read)
+                            : LocalDate.from(read).atStartOfDay();
             return local.atZone(zone).withLaterOffsetAtOverlap().toInstant();
         } catch (DateTimeException e) {
             return null;

@@ -140,7 +140,7 @@ final class AccountCallReader {
                     ? Errors.error(
                             e.sqlState(),
                             e.getMessage(),
-                            "pass the bare number, or write code => before a formatted one"
+                            "pass the bare number, or write code => before a formatted one and key => before a key"
                                     + FunctionReader.BY_NAME,
                             e.position())
                     : e;

@@ -36,7 +36,7 @@ public record AccountCall(
         /** Says that nothing will ever have these numbers. */
         VOID(
                 "void takes the name of a sequence, its numbers or a key or a code, and the reason",
-                "'name', 17, 'customer cancelled'"),
+                "'name', key => 'order 7', reason => 'cancelled'"),
 
         /** Asks up to where all numbers are settled or void. */
         SETTLED("settled takes the name of a sequence", "'name'"),

@@ -1,5 +1,7 @@
 package io.nextval.server.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.server.cli.audit.Audit;
 import io.nextval.server.cli.backup.Definitions;
 import io.nextval.server.cli.backup.PrivateFile;
@@ -7,6 +9,7 @@ import io.nextval.server.cli.documents.DocumentColumns;
 import io.nextval.server.cli.documents.DocumentSource;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportFormat;
 import io.nextval.server.monitoring.report.ReportScope;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Option;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -143,6 +147,7 @@ final class AuditCommand implements Callable<Integer> {
             throw DatabaseOptions.usage(
                     "bad value '" + openMinutes + "' for --open-minutes; allowed: 0 or more");
         }
+        checkOutput();
         DocumentColumns named = columns.columns();
         List<DocumentSource> sources =
                 database.sources(documents, columns.query(), streams, environment);
@@ -152,6 +157,9 @@ final class AuditCommand implements Callable<Integer> {
             QualifiedName name =
                     DatabaseOptions.sequence(sequence, cluster.getSchema(), "--sequence");
             SequenceDefinition definition = definition(cluster, name);
+            if (!series.isEmpty() && definition.numbering().series()) {
+                requireSeries(cluster, name);
+            }
             try (Audit audit =
                     new Audit(
                             cluster,
@@ -171,6 +179,48 @@ final class AuditCommand implements Callable<Integer> {
                     StartupException.EXIT_FAILURE,
                     "the audit is incomplete: " + e.getMessage() + " (" + e.getSQLState() + ")",
                     e);
+        }
+    }
+
+    private void checkOutput() throws IOException {
+        if (output == null) {
+            return;
+        } else if (format == null
+                && output.toString().matches("(?i).*\\.(xlsx?|ods|pdf|docx?|json)")) {
+            throw DatabaseOptions.usage(
+                    "cannot write that kind of file; use .csv for a spreadsheet, or .html for printing");
+        }
+        for (String source : documents) {
+            if (!source.startsWith("jdbc:")
+                    && Files.exists(output)
+                    && Files.exists(Path.of(source))
+                    && Files.isSameFile(output, Path.of(source))) {
+                throw DatabaseOptions.usage(
+                        "--output would overwrite the documents in "
+                                + source
+                                + "; choose another file");
+            }
+        }
+    }
+
+    /** A mistyped series would give a clean report. */
+    private void requireSeries(Connection cluster, QualifiedName name) throws SQLException {
+        try (PreparedStatement query =
+                cluster.prepareStatement(
+                        "SELECT 1 FROM nextval.series WHERE sequence_schema = ? AND sequence_name = ? AND series = ? LIMIT 1")) {
+            query.setString(1, requireNonNull(name.schema()));
+            query.setString(2, name.name());
+            query.setString(3, series);
+            try (ResultSet row = query.executeQuery()) {
+                if (!row.next()) {
+                    throw DatabaseOptions.usage(
+                            "sequence "
+                                    + name.toSql()
+                                    + " has no series "
+                                    + LogText.quoted(series)
+                                    + "; series are compared exactly, and a report without --series lists them");
+                }
+            }
         }
     }
 

@@ -115,6 +115,7 @@ final class RestoreCommand implements Callable<Integer> {
             try (Writer out = Files.newBufferedWriter(statements)) {
                 plan.write(out);
             }
+            plan.requireReachable(first);
             plan.report().forEach(streams.out()::println);
             streams.out().println();
             ReadOptions everything =
@@ -170,7 +171,7 @@ final class RestoreCommand implements Callable<Integer> {
             streams.err()
                     .println(
                             DumpMarks.LOST_KEYS.formatted("this dump was taken")
-                                    + " This does not apply to a sequence with --documents.");
+                                    + " This does not apply to the keys in --documents.");
         }
         if (Importer.skipsInNewCounters(outcomes)) {
             streams.err().println(DumpMarks.NEW_COUNTERS.formatted("this dump was taken"));

@@ -149,12 +149,24 @@ final class AuditIT {
     void wrongInputIsNoCleanReport() throws IOException {
         Map<String, Run> runs =
                 Map.of(
-                        "keeps no accounts", Run.of("audit", URL, "--sequence=plain"),
-                        "there is no sequence", Run.of("audit", URL, "--sequence=nothing"),
-                        "2026-03-31", audit("--from=31.3.2026"),
-                        "cannot read the file", audit("--documents=nothing.csv"),
-                        "--query", audit("--documents=jdbc:postgresql://localhost/shop"),
-                        "the header series", audit("--documents", file("code\n26-1\n")));
+                        "has no series",
+                        audit("--series=Acme"),
+                        "would overwrite",
+                        audit("--documents", file(DOCUMENTS), "-o", file(DOCUMENTS)),
+                        ".csv for a spreadsheet",
+                        audit("-o", directory.resolve("r.xlsx").toString()),
+                        "keeps no accounts",
+                        Run.of("audit", URL, "--sequence=plain"),
+                        "there is no sequence",
+                        Run.of("audit", URL, "--sequence=nothing"),
+                        "2026-03-31",
+                        audit("--from=31.3.2026"),
+                        "cannot read the file",
+                        audit("--documents=nothing.csv"),
+                        "--query",
+                        audit("--documents=jdbc:postgresql://localhost/shop"),
+                        "the header series",
+                        audit("--documents", file("code\n26-1\n")));
         runs.forEach(
                 (words, run) -> {
                     assertThat(run.err()).contains(words);
@@ -169,6 +181,15 @@ final class AuditIT {
                 URL,
                 "CREATE SEQUENCE back WITH ACCOUNTS FORMAT 'R{N}'",
                 "SELECT advance('back', 5, 'lost')");
+        assertThat(
+                        Run.of(
+                                        "reconcile",
+                                        URL,
+                                        "--sequence=back",
+                                        "--from",
+                                        file("key,number,state\nc,3,void\n"))
+                                .err())
+                .contains("add --state-column");
         String rows = file("key,code,status,why\na,R1,settled,\nb,R2,open,\nc,R3,void,cancelled\n");
         for (int i = 0; i < 2; i++) {
             Run.of(

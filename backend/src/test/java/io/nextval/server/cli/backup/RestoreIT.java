@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -79,7 +80,8 @@ final class RestoreIT {
         return "--documents="
                 + sequence
                 + "="
-                + Files.writeString(own.resolve(sequence + ".csv"), rows);
+                + Files.writeString(
+                        Files.createTempDirectory(own, "rows").resolve(sequence + ".csv"), rows);
     }
 
     private static Run restore(String url, Path from, String... options) {
@@ -103,6 +105,11 @@ final class RestoreIT {
             };
             assertThat(restore(url, dump, options[0], "--dry-run").done().out())
                     .contains("public.inv continues directly after its documents");
+            assertThat(
+                            restore(url, dump, documents("builds", "number\n2\n"), "--dry-run")
+                                    .done()
+                                    .out())
+                    .contains("would get a second number");
             assertThat(Sql.rows(url, "SELECT name FROM nextval.sequences")).isEmpty();
 
             assertThat(restore(url, dump, options).done().out())
@@ -129,7 +136,12 @@ final class RestoreIT {
                         "4|4|settled|a4",
                         "5|6|skipped|",
                         "7|7|settled|a7");
-        Run.of("audit", url, "--sequence=inv", "--documents", own.resolve("inv.csv").toString())
+        Run.of(
+                        "audit",
+                        url,
+                        "--sequence=inv",
+                        "--documents",
+                        Files.writeString(own.resolve("all.csv"), DOCUMENTS).toString())
                 .done();
         Map<String, String> codes =
                 Map.of(
@@ -211,6 +223,11 @@ final class RestoreIT {
 
             assertThat(restore(target.url(), dump, "--margin=7").done().out())
                     .contains("warning: public.busy skips 7 values, as --margin says");
+            for (String late :
+                    List.of(documents("inv", DOCUMENTS), documents("builds", "number\n2\n"))) {
+                assertThat(restore(target.url(), dump, late).err())
+                        .contains("nothing was written", "has skipped a margin");
+            }
             assertThat(Sql.next(target.url(), "busy")).isEqualTo(30_008);
             assertThat(one(target.url(), draw("acme", "new"))).isEqualTo("26-11");
             assertThat(one(target.url(), draw("newest", "new"))).isEqualTo("26-8");

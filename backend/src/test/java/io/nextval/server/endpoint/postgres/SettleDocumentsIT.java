@@ -140,7 +140,7 @@ final class SettleDocumentsIT {
                         "settle('inv', key => 'A')", "series",
                         "settle('inv', code => '26-7', series => 'acme')", "has no account",
                         "settle('inv', code => '2026-1', series => 'acme')",
-                                "gives no number the code",
+                                "does not fit the format",
                         "settle('inv', code => '26-1', key => 'B', series => 'acme')", "settle",
                         "settle('inv', key => '', series => 'acme')", "the key is empty",
                         "settle('inv', '26-1', series => 'acme')", "code =>",

@@ -2,6 +2,8 @@ package io.nextval.server.soak.workloads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.server.soak.testbed.Testbed;
 import io.nextval.testkit.Sql;
 import io.nextval.testkit.TestCluster;
@@ -77,7 +79,7 @@ final class AccountsLoad implements Load {
                 (cancelled ? "SELECT void('invoices', " : "SELECT settle('invoices', ")
                         + (byKey ? "key => ?" : "?")
                         + (cancelled ? ", reason => 'cancelled')" : ")");
-        assertThat(session.one(sql, byKey ? key : number))
+        assertThat(session.one(sql, byKey ? requireNonNull(key) : number))
                 .as("numbers ended by %s of %d", sql, number)
                 .isOne();
     }

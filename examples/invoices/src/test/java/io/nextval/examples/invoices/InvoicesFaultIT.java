@@ -3,6 +3,8 @@ package io.nextval.examples.invoices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import static java.util.Objects.requireNonNull;
+
 import io.nextval.examples.harness.Readme;
 import io.nextval.examples.harness.Run;
 import io.nextval.testkit.ClientProcess;
@@ -45,7 +47,7 @@ final class InvoicesFaultIT {
 
     private final Map<String, ClientProcess> running = new HashMap<>();
     private final Map<String, AtomicInteger> issued = new HashMap<>();
-    private TestCluster cluster;
+    private String url = "";
     private String database = "";
 
     @AfterEach
@@ -56,7 +58,8 @@ final class InvoicesFaultIT {
     @Test
     void noNumberIsMissingAfterTheDeathOfTheLeaderAndOfAClerk(@TempDir Path directory)
             throws Exception {
-        cluster = clusters.start(3);
+        TestCluster cluster = clusters.start(3);
+        url = cluster.url();
         try (EmbeddedPostgres postgres =
                 EmbeddedPostgres.builder().setPGStartupWait(Duration.ofSeconds(60)).start()) {
             database = postgres.getJdbcUrl("postgres", "postgres");
@@ -80,7 +83,7 @@ final class InvoicesFaultIT {
                     Sql.rows(
                             database,
                             "SELECT tenant, max(" + NUMBER + ")" + OF_TENANTS + " GROUP BY tenant");
-            cluster = clusters.start(1);
+            url = clusters.start(1).url();
             assertExit(
                     0,
                     "restore \"$URL\" --from "
@@ -105,20 +108,21 @@ final class InvoicesFaultIT {
                 name,
                 new ClientProcess(
                         BusyApplication.class.getName(),
-                        List.of(name, "--URL=" + cluster.url(), "--DATABASE=" + database),
+                        List.of(name, "--URL=" + url, "--DATABASE=" + database),
                         line -> count.addAndGet(line.startsWith("issued ") ? 1 : 0)));
     }
 
     private void kill(String name) {
-        running.get(name).close();
-        assertThat(running.get(name).end()).isEqualTo(KILLED);
+        ClientProcess application = requireNonNull(running.get(name));
+        application.close();
+        assertThat(application.end()).isEqualTo(KILLED);
     }
 
     /** Waits until each instance has served every tenant again. */
     private void awaitMoreInvoices() {
         for (AtomicInteger count : issued.values()) {
             int wanted = count.get() + BusyApplication.THREADS * (BusyApplication.TENANTS + 1);
-            await().atMost(Duration.ofSeconds(180)).until(() -> count.get() >= wanted);
+            await().atMost(Duration.ofMinutes(3)).until(() -> count.get() >= wanted);
         }
     }
 
@@ -141,10 +145,7 @@ final class InvoicesFaultIT {
                                 + NUMBER
                                 + OF_TENANTS);
         assertThat(missing).hasSizeLessThanOrEqualTo(INSTANCES.size() * BusyApplication.THREADS);
-        assertThat(
-                        Sql.rows(
-                                cluster.url(),
-                                "SELECT sum(count) FROM nextval.numbers WHERE state <> 'settled'"))
+        assertThat(Sql.rows(url, "SELECT sum(count) FROM nextval.numbers WHERE state <> 'settled'"))
                 .containsExactly(missing.isEmpty() ? "" : "" + missing.size());
         System.out.println(
                 "invoices: "
@@ -157,15 +158,15 @@ final class InvoicesFaultIT {
         String draw =
                 "SELECT nextcode('invoices', series => 'planted', on_date => '2026-05-01', key => '%s')";
         String add = QUERY + " UNION ALL SELECT '%s', 'INV/26-27/%06d', '2026-05-01', '%s'";
-        Sql.execute(cluster.url(), draw.formatted("cancelled"));
+        Sql.execute(url, draw.formatted("cancelled"));
         Sql.execute(
-                cluster.url(),
+                url,
                 "SELECT void('invoices', key => 'cancelled', series => 'planted', reason => 'cancelled')");
         assertFinds("duplicate", add.formatted("acme", 1, "order 2"));
         assertFinds("document without an account", add.formatted("acme", 2, "forged"));
         assertFinds("void number on a document", add.formatted("planted", 1, "cancelled"));
         assertFinds("settled number without a document", QUERY + " WHERE order_id <> 'a0-7'");
-        Sql.execute(cluster.url(), draw.formatted("abandoned"));
+        Sql.execute(url, draw.formatted("abandoned"));
         assertFinds("old open number", QUERY);
     }
 
@@ -187,6 +188,6 @@ final class InvoicesFaultIT {
     }
 
     private Map<String, String> variables() {
-        return Map.of("URL", cluster.url(), "DATABASE", database, "JAVA_TOOL_OPTIONS", FAST_START);
+        return Map.of("URL", url, "DATABASE", database, "JAVA_TOOL_OPTIONS", FAST_START);
     }
 }

@@ -11,6 +11,7 @@ import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
 import io.nextval.server.cli.terminal.Streams;
 import io.nextval.server.config.StartupException;
+import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.server.monitoring.report.AuditReport;
 import io.nextval.server.monitoring.report.ReportScope;
 import io.nextval.server.monitoring.report.ReportedAccount;
@@ -204,7 +205,10 @@ public final class Audit implements Closeable {
                                         null,
                                         code,
                                         key,
-                                        where + ": the sequence gives no number this text");
+                                        where
+                                                + ": "
+                                                + LogText.quoted(code)
+                                                + " does not fit the sequence's format");
                             }
                             return true;
                         }

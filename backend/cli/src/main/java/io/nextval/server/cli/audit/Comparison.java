@@ -26,6 +26,9 @@ final class Comparison implements DocumentJoin.Visitor {
     private final long beganMillis;
     private final long oldBeforeMillis;
 
+    /** Whether the latest document is void; an account follows its document. */
+    private boolean documentIsVoid;
+
     Comparison(
             AuditReport report,
             ReportScope scope,
@@ -61,7 +64,9 @@ final class Comparison implements DocumentJoin.Visitor {
                     "drawn"
                             + at(account.drawnMillis(), account.drawnBy())
                             + (hasDocument
-                                    ? "; its document exists, so settle it"
+                                    ? (documentIsVoid
+                                            ? "; its document is void, so void it"
+                                            : "; its document exists, so settle it")
                                     : "; it has no document, so repeat the request or void it"));
         }
     }
@@ -73,6 +78,7 @@ final class Comparison implements DocumentJoin.Visitor {
 
     @Override
     public void document(Document document, @Nullable ReportedAccount account) {
+        documentIsVoid = document.state() == Account.State.VOID;
         if (account == null
                 ? !scope.includes(document.day()) || isForgotten(document)
                 : !scope.includes(account)

@@ -60,6 +60,8 @@ public final class DocumentMerge implements Closeable {
     private long documentCount;
     private long newCounters;
     private long laterDocuments;
+    private long laterWithoutKey;
+    private boolean hasKeys;
     private long stillOpen;
     private long settledWithoutDocument;
 
@@ -131,6 +133,7 @@ public final class DocumentMerge implements Closeable {
     }
 
     public void add(PackedKey key) {
+        hasKeys = true;
         keys.add(key);
     }
 
@@ -147,6 +150,12 @@ public final class DocumentMerge implements Closeable {
                     new DocumentTable(source.name(), DocumentColumns.USUAL, false)) {
                 source.readInto(table);
                 warnings.addAll(table.warnings(numbering));
+                if (numbering.needsDate() && !table.hasDates()) {
+                    warnings.add(
+                            "warning: "
+                                    + source.name()
+                                    + " has no column on_date, so a later document is dated by the first day that fits its text");
+                }
                 table.resolve(numbering, join::add);
             }
         }
@@ -314,6 +323,7 @@ public final class DocumentMerge implements Closeable {
             counter.hasDocuments = true;
             if (ahead) {
                 laterDocuments++;
+                laterWithoutKey += document.key().isEmpty() ? 1 : 0;
                 counter.position = new Position(choice.series(), choice.day(), number, true);
             }
             if (definition.accounts()) {
@@ -397,6 +407,12 @@ public final class DocumentMerge implements Closeable {
                                         counters.size(),
                                         newCounters)
                                 : ""));
+        if (hasKeys && laterWithoutKey > 0) {
+            lines.add(
+                    "  warning: the sequence is used with idempotency keys, but later documents have none: "
+                            + laterWithoutKey
+                            + ". A retry of their requests would get a second number; add the column key");
+        }
         if (stillOpen > 0) {
             lines.add(
                     "  numbers that stay open, because no document has them: "

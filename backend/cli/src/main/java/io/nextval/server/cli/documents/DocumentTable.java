@@ -67,6 +67,11 @@ public final class DocumentTable implements Closeable {
     private int dateAt = -1;
     private int stateAt = -1;
     private int reasonAt = -1;
+
+    /** A column named state that the user has not chosen, and so may mean something else. */
+    private int ignoredStateAt = -1;
+
+    private boolean ignoresOpen;
     private boolean isCode;
     private int width;
     private LongConsumer progress = count -> {};
@@ -167,7 +172,18 @@ public final class DocumentTable implements Closeable {
         if (numbering.series() && seriesAt >= 0) {
             warnings.addAll(padding.warnings(name, seriesAt, "series"));
         }
+        if (ignoresOpen) {
+            warnings.add(
+                    "warning: "
+                            + name
+                            + " has rows whose state is open; without --state-column state, their numbers are settled too");
+        }
         return warnings;
+    }
+
+    /** Whether the rows have a column with dates. */
+    boolean hasDates() {
+        return dateAt >= 0;
     }
 
     /** How many rows had a key and no number yet. */
@@ -271,6 +287,13 @@ public final class DocumentTable implements Closeable {
         } else if (key.getBytes(StandardCharsets.UTF_8).length > CommandLimits.KEY_BYTES_MAX) {
             throw wrong(line, "the key has more than " + CommandLimits.KEY_BYTES_MAX + " bytes");
         }
+        String ignored = cell(cells, ignoredStateAt).strip();
+        if (ignored.equalsIgnoreCase("void")) {
+            throw wrong(
+                    line,
+                    "the row's state is void, but its number would be settled; add --state-column state, or rename the column if it means something else");
+        }
+        ignoresOpen |= ignored.equalsIgnoreCase("open");
         dates.observe(cell(cells, dateAt));
         rows.add(
                 List.of(
@@ -414,6 +437,7 @@ public final class DocumentTable implements Closeable {
                 asReleased && columns.state() == null
                         ? -1
                         : column(first, columns.state(), "state", line);
+        ignoredStateAt = stateAt < 0 ? column(first, null, "state", line) : -1;
         reasonAt = column(first, columns.reason(), "reason", line);
     }
 

@@ -8,6 +8,7 @@ import io.nextval.server.cli.documents.DocumentSources;
 import io.nextval.server.cli.importing.DumpLoader;
 import io.nextval.server.cli.spill.Codec;
 import io.nextval.server.cli.spill.SpillFile;
+import io.nextval.server.config.StartupException;
 import io.nextval.server.text.TextFile;
 import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SqlException;
@@ -28,6 +29,8 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,6 +187,21 @@ public final class RestorePlan implements Closeable {
         return chosenMargin != null
                 ? chosenMargin
                 : Math.max(positions.margin(), estimate(name).values());
+    }
+
+    /**
+     * Refuses a cluster in which a sequence has already passed its documents; after {@link #write}.
+     */
+    public void requireReachable(Connection cluster) throws SQLException {
+        for (Map.Entry<QualifiedName, RestoredSequence> each : sequences.entrySet()) {
+            if (each.getValue().isPastDocuments(cluster)) {
+                throw new StartupException(
+                        StartupException.EXIT_FAILURE,
+                        "nothing was written: sequence "
+                                + each.getKey().toSql()
+                                + " of this cluster has skipped a margin or issued later numbers, and never moves back. If it has issued none, drop it and run the command again; otherwise use nextval reconcile");
+            }
+        }
     }
 
     /** What the restore does and why, line by line; after {@link #write}. */

@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Writer;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -250,6 +254,44 @@ final class RestoredSequence implements Closeable {
             out.write(new AddAccounts(name, packed).toSql() + ";\n");
         }
         merge.keyBatches().forEach(packed -> keys.accept(new AddKeys(name, packed).toSql()));
+    }
+
+    /**
+     * Whether the cluster has this sequence with a margin for its counters, or beyond its last
+     * document.
+     */
+    boolean isPastDocuments(Connection cluster) throws SQLException {
+        if (merge == null) {
+            return false;
+        }
+        try (PreparedStatement query =
+                cluster.prepareStatement(
+                        "SELECT new_counters_skip FROM nextval.sequences WHERE schema = ? AND name = ?")) {
+            query.setString(1, requireNonNull(name.schema()));
+            query.setString(2, name.name());
+            try (ResultSet row = query.executeQuery()) {
+                if (!row.next()) {
+                    return false;
+                } else if (hasCounters()) {
+                    return row.getLong(1) > 0;
+                }
+            }
+        }
+        try (PreparedStatement query =
+                        cluster.prepareStatement(
+                                "SELECT last_value, is_called FROM " + name.toSql());
+                ResultSet row = query.executeQuery()) {
+            row.next();
+            Long next =
+                    CounterPositions.next(
+                            definition,
+                            new AdvanceCounters.Position(
+                                    "", Days.NONE, row.getLong(1), row.getBoolean(2)));
+            Long wanted = CounterPositions.next(definition, merge.positions().get(0));
+            return wanted != null
+                    && (next == null
+                            || Long.compare(next, wanted) == Long.signum(definition.increment()));
+        }
     }
 
     List<String> report() {

@@ -142,6 +142,8 @@ public final class AuditReport {
     }
 
     /**
+     * Adds a row to the table of discrepancies.
+     *
      * @param number null if a document's text has none
      */
     public void addDiscrepancy(

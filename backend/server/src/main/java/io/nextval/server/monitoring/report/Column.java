@@ -40,4 +40,9 @@ enum Column {
     boolean isNumber() {
         return compareTo(NUMBER) >= 0 && compareTo(OTHER_DATES) <= 0;
     }
+
+    /** Whether a line must not break at its hyphens. */
+    boolean isOneWord() {
+        return this == PERIOD_START || this == ON_DATE || this == CODE;
+    }
 }

@@ -37,6 +37,7 @@ public enum ReportFormat {
         table { border-collapse: collapse; } tr { break-inside: avoid; }
         th, td { border: 1px solid #bbb; padding: .15em .6em; text-align: left; vertical-align: top; unicode-bidi: isolate; }
         td { max-width: 32em; overflow-wrap: break-word; } th { background: #eee; } .n { text-align: right; }
+            .w { white-space: nowrap; }
         @media print { body { margin: 0; font-size: 8pt; } }
         </style>
         """;
@@ -141,7 +142,10 @@ public enum ReportFormat {
         for (Column column : columns) {
             row.append('<')
                     .append(tag)
-                    .append(column.isNumber() ? " class=n>" : ">")
+                    .append(
+                            column.isNumber()
+                                    ? " class=n>"
+                                    : column.isOneWord() ? " class=w>" : ">")
                     .append(escaped(cells.apply(column)))
                     .append("</")
                     .append(tag)

@@ -31,6 +31,8 @@ public record ReportedAccount(
         long endedMillis,
         String reason) {
     /**
+     * Describes an account of a counter.
+     *
      * @param users returns the name for a user's id
      */
     public static ReportedAccount of(

@@ -100,9 +100,13 @@ final class DocumentNumbers {
                 CodeReading.of(numbering, document.counter().series(), document.text());
         if (reading == null) {
             return CounterRefusals.invalid(
-                    CounterRefusals.shown(sequence)
-                            + " gives no number the code "
-                            + shown(document),
+                    "the code "
+                            + shown(document)
+                            + " does not fit the format of "
+                            + CounterRefusals.shown(sequence)
+                            + (document.counter().series().isEmpty()
+                                    ? ""
+                                    : " for series \"" + document.counter().series() + '"'),
                     numbering.format().isEmpty()
                             ? "The sequence has no FORMAT, so its codes are bare numbers."
                             : "Pass the text exactly as nextcode returned it; the FORMAT is "

@@ -49,6 +49,8 @@ public record NotableSequences(
         }
 
         /**
+         * Returns the result, with the sequences whose open numbers are oldest.
+         *
          * @param open the candidates, in any order
          */
         public NotableSequences found(List<OpenNumbers> open) {

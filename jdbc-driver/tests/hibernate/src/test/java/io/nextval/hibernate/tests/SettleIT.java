@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.nextval.hibernate.NextvalSequence;
 import io.nextval.hibernate.tests.Settled.ById;
 import io.nextval.hibernate.tests.Settled.Draft;
 import io.nextval.hibernate.tests.Settled.Keyed;
 import io.nextval.hibernate.tests.Settled.Unkeyed;
+import io.nextval.server.jakarta.persistence.Column;
+import io.nextval.server.jakarta.persistence.Entity;
+import io.nextval.server.jakarta.persistence.Id;
+import io.nextval.server.jakarta.persistence.Version;
 
 import jakarta.persistence.OptimisticLockException;
 
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -324,5 +330,26 @@ final class SettleIT {
     void startupRefusesASequenceWithoutAccounts() throws SQLException {
         numbers.execute("ALTER SEQUENCE unkeyed WITHOUT ACCOUNTS");
         assertThatThrownBy(() -> open("validate", 0)).hasMessageContaining("WITH ACCOUNTS");
+    }
+
+    @Entity(name = "RequiredDraft")
+    static class RequiredDraft {
+        @Id long id;
+        @Version int version;
+        boolean posted;
+
+        @Column(nullable = false)
+        @NextvalSequence(value = "drafts", when = "posted")
+        @Nullable String code;
+    }
+
+    @Test
+    void startupRefusesADraftWhoseNumberIsRequired() {
+        assertThatThrownBy(
+                        () ->
+                                Orm.build(
+                                        Map.of(Orm.ENTITIES, database, Orm.URL, numbers.url()),
+                                        RequiredDraft.class))
+                .hasMessageContaining("must allow NULL");
     }
 }
