@@ -122,7 +122,7 @@ class SeriesIT {
         assertThat(run(acme("nextcode", "2026-03-31", ", key => 'k'")))
                 .isEqualTo("INV/25-26/000003");
         assertThat(run(acme("nextcode", "2026-04-01", ", key => 'k'")))
-                .isEqualTo("INV/25-26/000003");
+                .isEqualTo("INV/25-26/000003 01NV6");
         assertThat(code("2026-04-01")).isEqualTo("INV/26-27/000002");
         assertThat(run(acme("peekcode", "2027-03-31", ""))).isEqualTo("INV/26-27/000003");
         assertThat(run(acme("peekcode", "2027-03-31", ""))).isEqualTo("INV/26-27/000003");
@@ -140,7 +140,7 @@ class SeriesIT {
         assertThat(run(acme("nextcode", "2026-03-31", ", key => 'k'")))
                 .isEqualTo("INV/25-26/000003");
 
-        assertThat(run(acme("number_for", "2030-01-01", ", 'k'"))).isEqualTo("3");
+        assertThat(run(acme("number_for", "2030-01-01", ", 'k'"))).isEqualTo("3 01NV6");
         assertThat(
                         run(
                                 "SELECT nextcode('s', series => 'beta', on_date => '2026-05-01'::date, key => 'k')"))
@@ -370,7 +370,7 @@ class SeriesIT {
         assertThat(run(acme("nextcode", "2026-04-01", ", key => 'a'")))
                 .isEqualTo("INV/26-27/000001");
         assertThat(run(acme("nextcode", "2026-04-01", ", key => 'old b'")))
-                .isEqualTo("INV/25-26/000002");
+                .isEqualTo("INV/25-26/000002 01NV6");
     }
 
     @Test
