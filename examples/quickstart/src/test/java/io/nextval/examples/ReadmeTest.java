@@ -31,8 +31,19 @@ final class ReadmeTest {
 
     @Test
     void showsTheProgramOfThisExample() throws IOException {
-        assertThat(blocks("java")).containsExactly(Files.readString(PROGRAM));
+        assertThat(blocks("java")).hasSize(2).endsWith(Files.readString(PROGRAM));
         assertThat(PROGRAM).content().hasLineCount(20);
+    }
+
+    @Test
+    void showsTheFieldsOfTheInvoicesExample() throws IOException {
+        String entity = blocks("java").get(0);
+        assertThat(
+                        Files.readString(
+                                ROOT.resolve(
+                                        "examples/invoices/src/main/java/io/nextval/examples/invoices/Invoice.java")))
+                .containsIgnoringWhitespaces(
+                        entity.substring(entity.indexOf("class"), entity.lastIndexOf('}')));
     }
 
     @Test

@@ -103,11 +103,14 @@ final class DumpIT {
         return file;
     }
 
-    /** Without what differs between two clusters: when it was taken, and the first user. */
+    /**
+     * Without what differs between two clusters: when it was taken, the rates, and the first user.
+     */
     private static String contents(String dump) {
         return dump.lines()
                 .filter(line -> !line.startsWith("-- Nextval dump") && !line.contains(" boss "))
                 .filter(line -> !line.startsWith("-- Cluster: "))
+                .filter(line -> !line.startsWith("-- Sequence: "))
                 .map(line -> line.replaceFirst("; SHA-256 .*", ""))
                 .map(line -> line.replaceFirst("the dump of [^']*", "the dump"))
                 .collect(Collectors.joining("\n"));
