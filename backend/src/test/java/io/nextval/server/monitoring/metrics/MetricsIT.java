@@ -43,6 +43,7 @@ class MetricsIT {
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
     private final HttpClient client = HttpClient.newHttpClient();
+    private final long beginMillis = System.currentTimeMillis();
     private ThreeNodes nodes;
 
     @BeforeAll
@@ -60,6 +61,10 @@ class MetricsIT {
         }
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> all().contains("\nnextval_sequence_end_seconds{"));
+        Sql.execute(nodes.url(1), "CREATE SEQUENCE inv WITH ACCOUNTS");
+        Sql.next(nodes.url(1), "inv");
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> sum(all(), "nextval_sequence_oldest_open_seconds") > 0);
     }
 
     @AfterAll
@@ -148,15 +153,19 @@ class MetricsIT {
     @Test
     void countsWhatWasDone() throws IOException, InterruptedException {
         String text = all();
-        assertThat(sum(text, "nextval_numbers_total")).isEqualTo(DRAWN);
-        assertThat(sum(text, "nextval_calls_total{kind=\"next\",outcome=\"ok\"}")).isEqualTo(DRAWN);
+        assertThat(sum(text, "nextval_numbers_total")).isEqualTo(DRAWN + 1);
+        assertThat(sum(text, "nextval_calls_total{kind=\"next\",outcome=\"ok\"}"))
+                .isEqualTo(DRAWN + 1);
+        assertThat(sum(text, "nextval_sequence_open_numbers")).isEqualTo(1);
+        assertThat(sum(text, "nextval_sequence_oldest_open_seconds"))
+                .isLessThanOrEqualTo((System.currentTimeMillis() - beginMillis) / 1000.0);
         assertThat(sum(text, "nextval_call_duration_seconds_count{kind=\"next\"}"))
                 .isGreaterThanOrEqualTo(DRAWN);
         assertThat(sum(text, "nextval_group_leader")).as("leaders of 4 groups").isEqualTo(4);
         assertThat(sum(text, "nextval_member_up")).as("their followers").isEqualTo(8);
         assertThat(sum(text, "nextval_fsync_duration_seconds_count")).isPositive();
         assertThat(sum(text, "nextval_fsync_duration_seconds_sum")).isPositive();
-        assertThat(sum(text, "nextval_sequences")).as("on three nodes").isEqualTo(3);
+        assertThat(sum(text, "nextval_sequences")).as("two, on three nodes").isEqualTo(6);
         assertThat(text)
                 .contains(
                         "nextval_sequence_used_ratio{schema=\"public\",sequence=\"odd"

@@ -49,6 +49,7 @@ final class PackagedJarIT {
                     "io.nextval.flyway",
                     "io.nextval.hibernate",
                     "io.nextval.liquibase",
+                    "io.nextval.micrometer",
                     "io.nextval.spring");
 
     private final Path jar = DriverJar.path();

@@ -72,7 +72,7 @@ final class WrongInputIT {
     void readsNoSourceOfAnotherKind(String from) {
         ImportRun run = ImportRun.of(from, TO);
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("for --from; it must be the JDBC URL of the source");
+        assertThat(run.err()).contains("for the source; it must be a JDBC URL");
     }
 
     @Test
