@@ -31,13 +31,13 @@ final class ReadmeTest {
 
     @Test
     void showsTheProgramOfThisExample() throws IOException {
-        assertThat(blocks("java")).hasSize(2).endsWith(Files.readString(PROGRAM));
+        assertThat(blocks("java")).hasSize(2).startsWith(Files.readString(PROGRAM));
         assertThat(PROGRAM).content().hasLineCount(20);
     }
 
     @Test
     void showsTheFieldsOfTheInvoicesExample() throws IOException {
-        String entity = blocks("java").get(0);
+        String entity = blocks("java").get(1);
         assertThat(
                         Files.readString(
                                 ROOT.resolve(

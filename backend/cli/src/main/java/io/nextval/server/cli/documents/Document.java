@@ -14,7 +14,7 @@ import java.io.IOException;
  * @param key the idempotency key of its draw
  * @param line where its row begins in the file, or its position in the result of a query
  * @param series empty unless the sequence has series
- * @param day the date of the document, if the sequence needs one; see {@link Days}
+ * @param day the date of the document, if the sequence needs one; see {@code Days}
  * @param code the formatted number, if the row has that instead of the bare one
  * @param state settled, unless the row says otherwise
  * @param reason why it is void

@@ -10,7 +10,7 @@ import java.util.function.LongFunction;
 
 /**
  * One account as {@code nextval.numbers} shows it. An absent text is empty, an unknown time is 0,
- * and dates are those of {@link Days}.
+ * and dates are those of {@code Days}.
  *
  * @param last the last number of a skipped range; otherwise {@code number}
  * @param day the date of the document

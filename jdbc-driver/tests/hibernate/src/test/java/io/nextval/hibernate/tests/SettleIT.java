@@ -9,12 +9,12 @@ import io.nextval.hibernate.tests.Settled.ById;
 import io.nextval.hibernate.tests.Settled.Draft;
 import io.nextval.hibernate.tests.Settled.Keyed;
 import io.nextval.hibernate.tests.Settled.Unkeyed;
-import io.nextval.server.jakarta.persistence.Column;
-import io.nextval.server.jakarta.persistence.Entity;
-import io.nextval.server.jakarta.persistence.Id;
-import io.nextval.server.jakarta.persistence.Version;
 
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
 import jakarta.persistence.OptimisticLockException;
+import jakarta.persistence.Version;
 
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
