@@ -23,11 +23,14 @@ public final class ClientLimits {
     /** Outstanding calls of one client session, counted from the lowest unsettled one. */
     static final int OUTSTANDING_CALLS_MAX = 256;
 
-    /** How long a call waits for a free request id before it registers a new client session. */
+    /** Client sessions that a client uses with one group at a time. */
+    static final int SESSIONS_MAX = 16;
+
+    /** How long a call waits for a free request id before it replaces a client session. */
     static final int TICKET_PATIENCE_MILLIS = 20;
 
     /** Requests in flight on one link; a power of two. */
-    public static final int EXCHANGES_MAX = 1_024;
+    public static final int EXCHANGES_MAX = 4_096;
 
     /** How long a client outlives its last connection. */
     static final int LINGER_MILLIS = 1_000;

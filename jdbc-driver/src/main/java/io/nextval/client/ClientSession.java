@@ -79,8 +79,8 @@ final class ClientSession {
             while (lowest < next && settled.get(slot(lowest))) {
                 settled.clear(slot(lowest));
                 lowest++;
+                capacity.signal();
             }
-            capacity.signalAll();
         } finally {
             lock.unlock();
         }

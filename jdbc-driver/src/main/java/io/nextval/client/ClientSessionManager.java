@@ -4,23 +4,32 @@ import io.nextval.client.connection.Locks;
 import io.nextval.wire.Frame;
 import io.nextval.wire.Register;
 import io.nextval.wire.Registered;
+import io.nextval.wire.Ticket;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Holds the current {@link ClientSession} with one group. It registers a session on first use, and
- * a new one when the session has expired or has no free request ids. Outstanding calls keep their
- * old session. Thread-safe.
+ * Issues the request ids for one group. It registers a {@link ClientSession} on first use, and
+ * another one whenever all have expired or have no free request id. Thread-safe.
+ *
+ * <p>Many callers get several sessions, and not one with a wider window, because a group limits the
+ * bytes of the responses that it records for each session. The oldest session is preferred, so the
+ * others expire after a burst.
  */
 final class ClientSessionManager {
+    /** A request id, and the session in which it must be settled. */
+    record Issued(ClientSession session, Ticket ticket) {}
+
     private final Cluster cluster;
     private final GroupRoute group;
     private final ReentrantLock registering = new ReentrantLock();
-    private final AtomicReference<@Nullable ClientSession> current = new AtomicReference<>();
+    private final List<ClientSession> sessions = new CopyOnWriteArrayList<>();
     private volatile String reason = "";
 
     ClientSessionManager(Cluster cluster, GroupRoute group) {
@@ -28,38 +37,66 @@ final class ClientSessionManager {
         this.group = group;
     }
 
-    @Nullable ClientSession current() {
-        return current.get();
+    /** Returns a request id if one is free. Does not block. */
+    @Nullable Issued tryTake() {
+        for (ClientSession session : sessions) {
+            Ticket ticket = session.tryTake();
+            if (ticket != null) {
+                return new Issued(session, ticket);
+            }
+        }
+        return null;
     }
 
-    /** Returns why the last attempt to register a session got no response. */
+    /** Returns why the last call of {@link #take} timed out. */
     String reason() {
         return reason;
     }
 
-    /** Returns the current session, registering one if necessary; null on timeout. */
-    @Nullable ClientSession get(Deadline deadline) throws ClientException {
-        ClientSession known = current.get();
-        if (known != null) {
-            return known;
+    /** Returns a request id, registering a session if necessary; null on timeout. */
+    @Nullable Issued take(Deadline deadline) throws ClientException {
+        while (true) {
+            Issued issued = tryTake();
+            if (issued != null) {
+                return issued;
+            }
+            List<ClientSession> full = List.copyOf(sessions);
+            if (full.size() < ClientLimits.SESSIONS_MAX) {
+                if (!addSession(full, deadline)) {
+                    return null;
+                }
+                continue;
+            }
+            ClientSession session = full.get(ThreadLocalRandom.current().nextInt(full.size()));
+            Ticket ticket = session.take(deadline);
+            if (ticket != null) {
+                return new Issued(session, ticket);
+            } else if (deadline.isOver()) {
+                reason = "too many earlier requests are still in flight";
+                return null;
+            }
+            retire(session);
         }
+    }
+
+    /** Registers a session, unless another thread has just done so. False on timeout. */
+    private boolean addSession(List<ClientSession> full, Deadline deadline) throws ClientException {
         if (!Locks.tryLock(registering, deadline)) {
-            return null;
+            return false;
         }
         try {
-            known = current.get();
-            return known != null ? known : register(deadline);
+            return !full.containsAll(sessions) || register(deadline);
         } finally {
             registering.unlock();
         }
     }
 
-    /** Stops using the session for new calls. */
+    /** Stops using the session for new calls. Outstanding calls keep it. */
     void retire(ClientSession session) {
-        current.compareAndSet(session, null);
+        sessions.remove(session);
     }
 
-    private @Nullable ClientSession register(Deadline deadline) throws ClientException {
+    private boolean register(Deadline deadline) throws ClientException {
         Register request = new Register(group.number(), UUID.randomUUID());
         RetryingCall call = new RetryingCall(cluster, group, request, null);
         Frame reply = call.drive(deadline);
@@ -67,14 +104,13 @@ final class ClientSessionManager {
             Frame late = call.giveUp();
             reason = call.reason();
             if (!(late instanceof Registered)) {
-                return null;
+                return false;
             }
             reply = late;
         }
         if (reply instanceof Registered registered) {
-            ClientSession fresh = new ClientSession(registered.registration());
-            current.set(fresh);
-            return fresh;
+            sessions.add(new ClientSession(registered.registration()));
+            return true;
         }
         throw RetryingCall.failure(reply);
     }

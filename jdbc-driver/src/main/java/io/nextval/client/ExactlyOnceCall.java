@@ -67,15 +67,8 @@ final class ExactlyOnceCall {
      */
     @Nullable Exchange offer(Thread waiter) {
         GroupRoute owner = cluster.groupOf(request.slot());
-        ClientSession known = owner == null ? null : owner.sessions().current();
-        if (owner == null || known == null) {
-            return null;
-        }
-        Ticket free = known.tryTake();
-        if (free == null) {
-            return null;
-        }
-        return begin(owner, known, free).offer(waiter);
+        ClientSessionManager.Issued free = owner == null ? null : owner.sessions().tryTake();
+        return owner == null || free == null ? null : begin(owner, free).offer(waiter);
     }
 
     /**
@@ -208,30 +201,21 @@ final class ExactlyOnceCall {
                 return null;
             }
         }
-        while (true) {
-            ClientSession known = owner.sessions().get(deadline);
-            if (known == null) {
-                reason = owner.sessions().reason();
-                return null;
-            }
-            Ticket taken = known.take(deadline);
-            if (taken != null) {
-                return begin(owner, known, taken);
-            }
-            if (deadline.isOver()) {
-                reason = "too many earlier requests are still in flight";
-                return null;
-            }
-            owner.sessions().retire(known);
+        ClientSessionManager.Issued taken = owner.sessions().take(deadline);
+        if (taken == null) {
+            reason = owner.sessions().reason();
+            return null;
         }
+        return begin(owner, taken);
     }
 
-    private RetryingCall begin(GroupRoute owner, ClientSession issuer, Ticket taken) {
+    private RetryingCall begin(GroupRoute owner, ClientSessionManager.Issued taken) {
         group = owner;
-        session = issuer;
-        ticket = taken;
+        session = taken.session();
+        ticket = taken.ticket();
         RetryingCall begun =
-                new RetryingCall(cluster, owner, request.frame(owner.number(), taken), batch);
+                new RetryingCall(
+                        cluster, owner, request.frame(owner.number(), taken.ticket()), batch);
         call = begun;
         return begun;
     }
