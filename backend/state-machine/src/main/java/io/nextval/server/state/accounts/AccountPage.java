@@ -1,25 +1,30 @@
 package io.nextval.server.state.accounts;
 
 import io.nextval.server.state.BrokenStateException;
-import io.nextval.server.state.memory.HeapBytes;
 import io.nextval.server.state.view.Account;
 import io.nextval.wire.codec.ByteReader;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.IntToLongFunction;
 
 /**
  * A page of consecutive accounts of one sequence. The applying thread modifies it only while it is
  * not shared, see {@link #owner}. Other threads may read a shared page.
+ *
+ * <p>The accounts are always packed, in one or more <em>parts</em>. A page that is changing has
+ * small parts, and a change packs only one of them again. So a draw or a settle costs the same
+ * however many accounts and counters there are. A page at rest is one part, which is also its form
+ * in a snapshot. The division into parts is not replicated, and no result depends on it.
  */
 final class AccountPage {
     /** Small enough to unpack quickly, large enough to keep the number of pages low. */
     static final int ACCOUNTS_MAX = 512;
 
-    private static final int ACCOUNTS_MIN = 8;
+    /** The accounts in a small part. With fewer, the parts' headers would exceed the budget. */
+    private static final int PART_ACCOUNTS = 16;
 
-    /** An {@link Account} and the reference to it. */
-    private static final int OBJECT_BYTES = 76;
+    private static final Account[] NONE = {};
 
     /** The token of the {@link Accounts} that may modify this page; any other must copy it. */
     final Object owner;
@@ -35,50 +40,34 @@ final class AccountPage {
     private long first;
     private long last;
 
-    /**
-     * Either an {@code Account[]} with {@link #count} valid elements, or the packed bytes. The form
-     * may switch while another thread reads the page; the content stays the same.
-     */
-    private volatile Object form;
+    /** Any thread may replace the array with another division of the same accounts. */
+    private volatile byte[][] parts;
 
-    /** Whether the page was unpacked or changed since the last eviction scan. */
-    boolean used = true;
-
-    /** Whether the page was replaced or removed, so that the cache need not pack it. */
-    boolean replaced;
-
-    AccountPage(Object owner) {
-        this.owner = owner;
-        this.form = new Account[ACCOUNTS_MIN];
+    /** A page of these accounts, of which there is at least one. */
+    AccountPage(Object owner, Account[] accounts) {
+        this(owner, accounts, pack(accounts));
     }
 
-    /**
-     * A page of these accounts.
-     *
-     * @param form the same array, or its packed bytes
-     */
-    AccountPage(Object owner, Account[] accounts, Object form) {
+    /** The same, if the caller has their packed bytes. */
+    AccountPage(Object owner, Account[] accounts, byte[] packed) {
         this.owner = owner;
-        this.form = form;
-        count = accounts.length;
+        parts = new byte[][] {packed};
         first = accounts[0].number();
-        last = accounts[count - 1].last();
+        last = accounts[accounts.length - 1].last();
         for (Account account : accounts) {
-            open += account.open() ? 1 : 0;
-            bytes += AccountBytes.of(account);
+            tally(account, 1);
         }
     }
 
-    /** An unpacked copy for another owner. */
-    AccountPage copy(Object to) {
-        AccountPage copy = new AccountPage(to);
-        copy.form = form instanceof byte[] ? accounts() : Arrays.copyOf(accounts(), count);
-        copy.count = count;
-        copy.open = open;
-        copy.bytes = bytes;
-        copy.first = first;
-        copy.last = last;
-        return copy;
+    /** A copy for another owner. */
+    AccountPage(Object owner, AccountPage original) {
+        this.owner = owner;
+        parts = original.parts.clone();
+        count = original.count;
+        open = original.open;
+        bytes = original.bytes;
+        first = original.first;
+        last = original.last;
     }
 
     int count() {
@@ -93,14 +82,6 @@ final class AccountPage {
         return bytes;
     }
 
-    /** Roughly the heap that the page takes while it is unpacked. */
-    long unpackedBytes() {
-        long texts = bytes - (long) count * AccountBytes.EACH;
-        return (long) count * OBJECT_BYTES
-                + Math.min(texts, 2L * count) * HeapBytes.STRING
-                + 2 * texts;
-    }
-
     long first() {
         return first;
     }
@@ -109,61 +90,170 @@ final class AccountPage {
         return last;
     }
 
-    boolean packed() {
-        return form instanceof byte[];
-    }
-
-    /** The accounts, in the first {@link #count} elements. The caller must not modify the array. */
+    /** Unpacks all accounts. */
     Account[] accounts() {
-        Object now = form;
-        return now instanceof byte[] packed ? unpacked(packed) : (Account[]) now;
-    }
-
-    private static Account[] unpacked(byte[] packed) {
-        ByteReader in = new ByteReader(ByteBuffer.wrap(packed), BrokenStateException::new);
-        return PackedAccounts.unpack(in, ACCOUNTS_MAX);
+        byte[][] now = parts;
+        return now.length == 1
+                ? unpack(now[0])
+                : Arrays.stream(now)
+                        .flatMap(part -> Arrays.stream(unpack(part)))
+                        .toArray(Account[]::new);
     }
 
     /** The packed accounts, as stored in a snapshot. */
     byte[] bytesInSnapshot() {
-        Object now = form;
-        return now instanceof byte[] packed ? packed : PackedAccounts.pack((Account[]) now, count);
+        byte[][] now = parts;
+        return now.length == 1 ? now[0] : pack(accounts());
     }
 
-    void pack() {
-        form = bytesInSnapshot();
+    /** Joins the parts. */
+    void compact() {
+        parts = new byte[][] {bytesInSnapshot()};
     }
 
-    /** Unpacks the page so that its owner can modify it. */
-    void unpack() {
-        form = accounts();
-    }
-
-    /** Inserts an account at this index. The page must be unpacked and not full. */
-    void insert(int index, Account account) {
-        Account[] now = (Account[]) form;
-        if (count == now.length) {
-            now = Arrays.copyOf(now, Math.min(Math.max(2 * count, ACCOUNTS_MIN), ACCOUNTS_MAX));
-            form = now;
+    /** Divides the page into small parts, for a caller that expects more lookups or changes. */
+    void divide() {
+        if (parts.length == 1 && count > PART_ACCOUNTS) {
+            parts = divided(accounts());
         }
-        System.arraycopy(now, index, now, index + 1, count - index);
-        count++;
-        place(now, index, account);
     }
 
-    /** Replaces the account at this index. */
-    void set(int index, Account account) {
-        Account[] now = (Account[]) form;
-        open -= now[index].open() ? 1 : 0;
-        bytes -= AccountBytes.of(now[index]);
-        place(now, index, account);
+    /**
+     * The last account that does not begin after a number, or else the first one. The accounts must
+     * be in order, or the page must be compact.
+     */
+    Account floor(long number, boolean downwards) {
+        byte[][] now = parts;
+        Account[] accounts = unpack(now[partOf(now, number, downwards)]);
+        return accounts[Math.max(0, floor(accounts, number, downwards))];
     }
 
-    private void place(Account[] now, int index, Account account) {
-        now[index] = account;
-        open += account.open() ? 1 : 0;
-        bytes += AccountBytes.of(account);
-        first = now[0].number();
-        last = now[count - 1].last();
+    /** The index of the last account that does not begin after the number; -1 if all do. */
+    static int floor(Account[] accounts, long number, boolean downwards) {
+        return floor(accounts.length, i -> accounts[i].number(), number, downwards);
+    }
+
+    /**
+     * Searches among ascending or descending numbers for the last one that is not after this one.
+     */
+    static int floor(int size, IntToLongFunction numbers, long number, boolean downwards) {
+        int low = 0;
+        int high = size - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            long there = numbers.applyAsLong(middle);
+            if (downwards ? number > there : number < there) {
+                high = middle - 1;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return high;
+    }
+
+    private static int partOf(byte[][] parts, long number, boolean downwards) {
+        return Math.max(
+                0,
+                floor(
+                        parts.length,
+                        i -> PackedAccounts.firstNumber(reader(parts[i])),
+                        number,
+                        downwards));
+    }
+
+    /** Adds accounts at the end. They must fit. */
+    void append(Account[] more) {
+        divide();
+        byte[] tail = parts[parts.length - 1];
+        boolean tailIsFull = PackedAccounts.count(reader(tail)) >= PART_ACCOUNTS;
+        Account[] before = tailIsFull ? NONE : unpack(tail);
+        Account[] joined = Arrays.copyOf(before, before.length + more.length);
+        System.arraycopy(more, 0, joined, before.length, more.length);
+        replace(parts.length - (tailIsFull ? 0 : 1), tailIsFull ? 0 : 1, joined);
+        for (Account account : more) {
+            tally(account, 1);
+        }
+        last = more[more.length - 1].last();
+        if (count == ACCOUNTS_MAX) {
+            compact();
+        }
+    }
+
+    /**
+     * Replaces the account that begins with the same number, or inserts this one. The accounts must
+     * be in order, or the page must be compact.
+     *
+     * @return false if the page is full, and has not changed
+     */
+    boolean put(Account account, boolean downwards) {
+        int part = partOf(parts, account.number(), downwards);
+        Account[] accounts = unpack(parts[part]);
+        int index = floor(accounts, account.number(), downwards);
+        int openBefore = open;
+        int countBefore = count;
+        if (index >= 0 && accounts[index].number() == account.number()) {
+            tally(accounts[index], -1);
+        } else if (count == ACCOUNTS_MAX) {
+            return false;
+        } else {
+            index++;
+            accounts = Arrays.copyOf(accounts, accounts.length + 1);
+            System.arraycopy(accounts, index, accounts, index + 1, accounts.length - index - 1);
+        }
+        accounts[index] = account;
+        tally(account, 1);
+        first = part == 0 ? accounts[0].number() : first;
+        last = part == parts.length - 1 ? accounts[accounts.length - 1].last() : last;
+        replace(part, 1, accounts);
+        if (count == ACCOUNTS_MAX && (countBefore < count || (open == 0 && openBefore > 0))) {
+            compact();
+        }
+        return true;
+    }
+
+    private void tally(Account account, int sign) {
+        count += sign;
+        open += account.open() ? sign : 0;
+        bytes += sign * AccountBytes.of(account);
+    }
+
+    /** Puts small parts with these accounts in the place of {@code replaced} parts. */
+    private void replace(int from, int replaced, Account[] accounts) {
+        byte[][] now = parts;
+        byte[][] added = divided(accounts);
+        byte[][] next =
+                added.length == replaced
+                        ? now
+                        : Arrays.copyOf(now, now.length - replaced + added.length);
+        System.arraycopy(
+                now, from + replaced, next, from + added.length, now.length - from - replaced);
+        System.arraycopy(added, 0, next, from, added.length);
+        parts = next;
+    }
+
+    /** Parts of equal size, so that repeated inserts leave none less than half full. */
+    private static byte[][] divided(Account[] accounts) {
+        byte[][] divided = new byte[(accounts.length + PART_ACCOUNTS - 1) / PART_ACCOUNTS][];
+        for (int i = 0; i < divided.length; i++) {
+            divided[i] =
+                    pack(
+                            Arrays.copyOfRange(
+                                    accounts,
+                                    i * accounts.length / divided.length,
+                                    (i + 1) * accounts.length / divided.length));
+        }
+        return divided;
+    }
+
+    private static byte[] pack(Account[] accounts) {
+        return PackedAccounts.pack(accounts, accounts.length);
+    }
+
+    private static Account[] unpack(byte[] packed) {
+        return PackedAccounts.unpack(reader(packed), ACCOUNTS_MAX);
+    }
+
+    private static ByteReader reader(byte[] packed) {
+        return new ByteReader(ByteBuffer.wrap(packed), BrokenStateException::new);
     }
 }

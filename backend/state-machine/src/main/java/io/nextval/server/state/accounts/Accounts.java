@@ -191,16 +191,25 @@ public final class Accounts implements AccountList {
             int day,
             AccountBook book) {
         orderInDoubt |= !isNew(first);
-        long number = first;
-        AccountPage page = null;
-        for (long i = 0; i < drawn; i++) {
-            if (page == null || page.count() == AccountPage.ACCOUNTS_MAX) {
-                page = pageToAdd(book);
+        for (long done = 0; done < drawn; ) {
+            int free = pageCount == 0 ? 0 : AccountPage.ACCOUNTS_MAX - page(pageCount - 1).count();
+            Account[] more =
+                    new Account
+                            [(int)
+                                    Math.min(
+                                            drawn - done,
+                                            free > 0 ? free : AccountPage.ACCOUNTS_MAX)];
+            for (int i = 0; i < more.length; i++, done++) {
+                more[i] =
+                        Account.drawn(first + done * increment, book.wallMillis(), book.user(), key)
+                                .on(day);
             }
-            page.insert(
-                    page.count(),
-                    Account.drawn(number, book.wallMillis(), book.user(), key).on(day));
-            number += increment;
+            if (free > 0) {
+                firstOpen = Math.min(firstOpen, pageCount - 1);
+                own(pageCount - 1).append(more);
+            } else {
+                add(new AccountPage(owner, more));
+            }
         }
         noteTime(book.wallMillis());
         took(drawn, bytesOf(drawn, key), drawn, book);
@@ -214,17 +223,6 @@ public final class Accounts implements AccountList {
     /** The size of the accounts that a draw would open, for the group's limit. */
     public static long bytesOf(long drawn, @Nullable String key) {
         return Math.multiplyExact(drawn, AccountBytes.EACH + AccountBytes.of(key));
-    }
-
-    private AccountPage pageToAdd(AccountBook book) {
-        if (pageCount > 0 && page(pageCount - 1).count() < AccountPage.ACCOUNTS_MAX) {
-            firstOpen = Math.min(firstOpen, pageCount - 1);
-            return own(pageCount - 1, book);
-        }
-        AccountPage page = new AccountPage(owner);
-        add(page);
-        book.unpacked(page);
-        return page;
     }
 
     private void add(AccountPage page) {
@@ -257,19 +255,13 @@ public final class Accounts implements AccountList {
         return page;
     }
 
-    /** Returns the page unpacked and modifiable, copying it first if it is shared. */
-    private AccountPage own(int index, AccountBook book) {
+    /** Returns the page, which the caller may modify; a shared one is copied first. */
+    private AccountPage own(int index) {
         AccountPage page = page(index);
         if (page.owner != owner) {
-            page.replaced = true;
-            page = page.copy(owner);
+            page = new AccountPage(owner, page);
             pages[index] = page;
-            book.unpacked(page);
-        } else if (page.packed()) {
-            page.unpack();
-            book.unpacked(page);
         }
-        page.used = true;
         return page;
     }
 
@@ -339,53 +331,37 @@ public final class Accounts implements AccountList {
 
     /** The index of the page that would contain the number; -1 if it precedes all pages. */
     int pageOf(long number) {
-        int low = 0;
-        int high = pageCount - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (before(number, page(middle).first())) {
-                high = middle - 1;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return high;
-    }
-
-    /** The index of the last account that does not begin after the number; -1 if all do. */
-    private int floor(Account[] accounts, int size, long number) {
-        int low = 0;
-        int high = size - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (before(number, accounts[middle].number())) {
-                high = middle - 1;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return high;
+        return AccountPage.floor(pageCount, i -> page(i).first(), number, downwards);
     }
 
     /** The account of a number, or the skipped range around it; null if there is none. */
     @Override
     public @Nullable Account find(long number) {
+        return find(number, false);
+    }
+
+    /** The same, for a caller that looks up many adjacent numbers. */
+    public @Nullable Account findAdjacent(long number) {
+        return find(number, true);
+    }
+
+    private @Nullable Account find(long number, boolean adjacent) {
         int at = pageOf(number);
         if (at < 0 || before(page(at).last(), number)) {
             return null;
         }
-        Account[] accounts = page(at).accounts();
-        Account found = accounts[floor(accounts, page(at).count(), number)];
-        return before(found.last(), number) ? null : found;
-    }
-
-    /** The same, but leaves the page unpacked, for a caller that looks up many adjacent numbers. */
-    public @Nullable Account find(long number, AccountBook book) {
-        int at = pageOf(number);
-        if (at >= 0 && !before(page(at).last(), number)) {
-            own(at, book);
+        AccountPage page = page(at);
+        Account found;
+        if (orderInDoubt) {
+            Account[] all = page.accounts();
+            found = all[AccountPage.floor(all, number, downwards)];
+        } else {
+            if (adjacent || page.open() > 0) {
+                page.divide();
+            }
+            found = page.floor(number, downwards);
         }
-        return find(number);
+        return before(found.last(), number) ? null : found;
     }
 
     /** Whether the number is at or before the last one whose account was forgotten. */
@@ -433,9 +409,9 @@ public final class Accounts implements AccountList {
 
     /** Settles an open or skipped number, or makes it void if there is a reason. */
     public void end(long number, @Nullable String reason, AccountBook book) {
-        Account found = Objects.requireNonNull(find(number, book));
+        Account found = Objects.requireNonNull(findAdjacent(number));
         Account drawn = found.open() ? found : Account.drawn(number, 0, 0, null);
-        put(drawn.ended(reason, book.wallMillis(), book.user()), book);
+        put(drawn.ended(reason, book.wallMillis(), book.user()), found, book);
     }
 
     /**
@@ -443,8 +419,11 @@ public final class Accounts implements AccountList {
      * skipped range. A range must not overlap any account.
      */
     public void put(Account account, AccountBook book) {
+        put(account, findAdjacent(account.number()), book);
+    }
+
+    private void put(Account account, @Nullable Account there, AccountBook book) {
         long number = account.number();
-        Account there = find(number, book);
         orderInDoubt |= account.span() != null && !isNew(number);
         if (there == null && isNew(number)) {
             noteTime(account.drawnMillis());
@@ -471,18 +450,23 @@ public final class Accounts implements AccountList {
     /** Inserts an account, or replaces the one that begins with the same number. */
     private void place(Account account, AccountBook book) {
         int at = Math.max(0, pageOf(account.number()));
-        AccountPage page = pageCount == 0 ? pageToAdd(book) : own(at, book);
-        int index = floor(page.accounts(), page.count(), account.number());
-        if (index >= 0 && page.accounts()[index].number() == account.number()) {
-            Account old = page.accounts()[index];
-            took(-1, -AccountBytes.of(old), old.open() ? -1 : 0, book);
-            page.set(index, account);
-        } else if (page.count() < AccountPage.ACCOUNTS_MAX) {
-            page.insert(index + 1, account);
+        AccountPage page = pageCount == 0 ? null : own(at);
+        if (page == null) {
+            add(new AccountPage(owner, new Account[] {account}));
+            took(1, AccountBytes.of(account), account.open() ? 1 : 0, book);
         } else {
-            split(at, index + 1, account, book);
+            if (orderInDoubt) {
+                page.compact();
+            } else {
+                page.divide();
+            }
+            took(-page.count(), -page.bytes(), -page.open(), book);
+            if (!page.put(account, downwards)) {
+                split(at, account);
+                took(1, AccountBytes.of(account), account.open() ? 1 : 0, book);
+            }
+            took(page.count(), page.bytes(), page.open(), book);
         }
-        took(1, AccountBytes.of(account), account.open() ? 1 : 0, book);
         if (account.open()) {
             firstOpen = Math.min(firstOpen, at);
         }
@@ -491,21 +475,21 @@ public final class Accounts implements AccountList {
     /**
      * Inserts into a full page. The last page stays full, because accounts mostly come in order.
      */
-    private void split(int at, int index, Account account, AccountBook book) {
+    private void split(int at, Account account) {
         AccountPage full = page(at);
-        List<Account> all = new ArrayList<>(Arrays.asList(full.accounts()));
+        Account[] accounts = full.accounts();
+        int index = AccountPage.floor(accounts, account.number(), downwards) + 1;
+        List<Account> all = new ArrayList<>(Arrays.asList(accounts));
         all.add(index, account);
         int kept = at == pageCount - 1 ? Math.max(index, all.size() / 2) : all.size() / 2;
         Account[] left = all.subList(0, kept).toArray(new Account[0]);
         Account[] right = all.subList(kept, all.size()).toArray(new Account[0]);
-        full.replaced = true;
+
         add(full);
         System.arraycopy(pages, at + 1, pages, at + 2, pageCount - at - 2);
-        pages[at] = new AccountPage(owner, left, left);
-        pages[at + 1] = new AccountPage(owner, right, right);
+        pages[at] = new AccountPage(owner, left);
+        pages[at + 1] = new AccountPage(owner, right);
         firstOpen += firstOpen > at ? 1 : 0;
-        book.unpacked(page(at));
-        book.unpacked(page(at + 1));
     }
 
     /**
@@ -518,7 +502,7 @@ public final class Accounts implements AccountList {
         while (pagesGone < pageCount && !before(upTo, page(pagesGone).last())) {
             AccountPage page = page(pagesGone);
             took(-page.count(), -page.bytes(), 0, book);
-            page.replaced = true;
+
             forgotten = page.last();
             pagesGone++;
         }
@@ -543,11 +527,10 @@ public final class Accounts implements AccountList {
         }
         forgotten = accounts[gone - 1].last();
         Account[] rest = Arrays.copyOfRange(accounts, gone, page.count());
-        AccountPage left = new AccountPage(owner, rest, rest);
-        page.replaced = true;
+        AccountPage left = new AccountPage(owner, rest);
+
         pages[0] = left;
         took(-gone, left.bytes() - page.bytes(), 0, book);
-        book.unpacked(left);
     }
 
     /** Restores a backup's last forgotten number, unless accounts exist at or before it. */

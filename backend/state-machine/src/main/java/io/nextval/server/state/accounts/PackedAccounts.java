@@ -69,10 +69,19 @@ final class PackedAccounts {
                 out.writeSigned(span.step());
             }
         }
-        if (Arrays.stream(accounts, 0, count).anyMatch(account -> account.day() != Days.NONE)) {
+        if (hasDate(accounts, count)) {
             runs(out, count, i -> accounts[i].day());
         }
         return out.toByteArray();
+    }
+
+    private static boolean hasDate(Account[] accounts, int count) {
+        for (int i = 0; i < count; i++) {
+            if (accounts[i].day() != Days.NONE) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Account[] ended(Account[] accounts, int count) {
@@ -123,6 +132,17 @@ final class PackedAccounts {
                 before = bytes;
             }
         }
+    }
+
+    /** Reads how many accounts the input has. */
+    static int count(ByteReader in) {
+        return in.readCount(AccountPage.ACCOUNTS_MAX, 1, "number of accounts");
+    }
+
+    /** Reads the number of the first account. */
+    static long firstNumber(ByteReader in) {
+        int unused = count(in);
+        return in.readSigned("first number");
     }
 
     /** Reads the rest of the input as one page. Malformed input fails through the reader. */

@@ -194,7 +194,7 @@ final class AccountRestore {
     }
 
     private void planRestored(Account account) {
-        Account there = accounts.find(account.number(), book);
+        Account there = accounts.findAdjacent(account.number());
         if (there == null || there.span() != null) {
             planInGap(account, there);
         } else if (!isSameDraw(there, account)) {
@@ -257,7 +257,7 @@ final class AccountRestore {
         if (accounts.isForgotten(number)) {
             return;
         }
-        Account there = accounts.find(number, book);
+        Account there = accounts.findAdjacent(number);
         if (there == null || there.span() != null) {
             planInGap(settled(Account.drawn(number, 0, 0, key).on(day)), there);
         } else if (there.key() != null && !there.key().equals(key)) {

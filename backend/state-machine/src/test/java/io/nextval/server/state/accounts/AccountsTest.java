@@ -40,7 +40,7 @@ class AccountsTest {
     void matchesAListAndKeepsEarlierCopiesUnchanged(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         boolean downwards = random.nextBoolean();
-        AccountBook book = new AccountBook(1 + random.nextInt(4));
+        AccountBook book = new AccountBook();
         Accounts accounts = new Accounts(downwards);
         List<Account> model = new ArrayList<>();
         @Nullable Long forgotten = null;
@@ -77,7 +77,7 @@ class AccountsTest {
                 taken.add(new Taken(accounts, List.copyOf(model)));
                 accounts = accounts.copy();
             } else if (does < 97) {
-                book = new AccountBook(1 + random.nextInt(4));
+                book = new AccountBook();
                 accounts = restore(snapshot(accounts), downwards, book);
             }
             int ended = ended(model);
@@ -102,7 +102,7 @@ class AccountsTest {
         SplittableRandom random = new SplittableRandom(seed);
         long step = random.nextInt(1, 4) * (random.nextBoolean() ? 1L : -1L);
         int size = 3_000;
-        AccountBook book = new AccountBook(1 + random.nextInt(4));
+        AccountBook book = new AccountBook();
         Accounts accounts = new Accounts(step < 0);
         accounts.put(
                 Account.skipped(0, new Account.Span((size - 1) * step, step), 5, USER, "lost"),
