@@ -39,12 +39,12 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The groups follow the nodes and the operator's statement, and callers notice no more than a
- * pause.
+ * The groups follow the data and the operator's statement, and callers notice no more than a pause.
  */
 @Timeout(400)
 @Tag("thorough")
@@ -72,7 +72,7 @@ class RegroupingFaultIT {
         List<Driver> drivers = new ArrayList<>();
         drivers.add(older.get().driver());
         drivers.add(Distribution.released().orElseThrow().driver());
-        TestCluster cluster = clusters.start(1, "-Dnextval.raft.regroupSeconds=3");
+        TestCluster cluster = clusters.start(1);
         // The callers know only the first node, which leaves in the end.
         String url = cluster.url();
         for (String sequence : SEQUENCES) {
@@ -122,14 +122,13 @@ class RegroupingFaultIT {
         nodes.forEach(cluster::awaitAnswering);
     }
 
-    /**
-     * After the change, each node leads exactly one group with slots, and all have equal shares.
-     */
+    /** After the change, the operator asks for one group per node. Each node then leads one. */
     private void step(TestCluster cluster, Workload load, String name, Runnable change) {
         System.out.println(name + ", before: " + Spread.at(cluster.nodes().get(0)));
         long begin = System.nanoTime();
         change.run();
         int nodes = cluster.nodes().size();
+        Spread.setGroups(cluster, nodes);
         Spread.awaitEach(
                 cluster,
                 spread -> {
@@ -186,6 +185,41 @@ class RegroupingFaultIT {
             throw e;
         }
         call.granted(values);
+    }
+
+    /** An open account counts 48 bytes, so 28 of these sequences fill half of the limit. */
+    @Test
+    void aNewClusterHasOneGroupAndSplitsBeforeItsAccountsReachTheLimit() throws SQLException {
+        TestCluster cluster = clusters.start(3, Clusters.DEFAULT_GROUPS, "-Xmx1g");
+        String url = cluster.url();
+        for (String sequence : SEQUENCES.subList(0, 30)) {
+            assertThat(
+                            Spread.at(cluster.nodes().get(0)).isEvenOver(1)
+                                    || SEQUENCES.indexOf(sequence) >= 28)
+                    .isTrue();
+            Sql.execute(url, "CREATE SEQUENCE " + sequence + " WITH ACCOUNTS");
+            Sql.execute(
+                    url, "SELECT max(nextval('" + sequence + "')) FROM generate_series(1, 100000)");
+        }
+
+        Spread.awaitEach(
+                cluster, spread -> assertThat(spread.isEvenOver(2)).as("%s", spread).isTrue());
+        String reason = "group 1 reached 5.% of its limit on accounts";
+        assertThat(cluster.nodes())
+                .anyMatch(
+                        node ->
+                                Pattern.compile("spread the slots over 2 groups, because " + reason)
+                                        .matcher(node.log())
+                                        .find());
+        cluster.killAll();
+        cluster.restartAll();
+        assertThat(Sql.rows(url, "SELECT added_because FROM nextval.groups WHERE group_id = 2"))
+                .singleElement()
+                .asString()
+                .matches(reason);
+        for (String sequence : SEQUENCES.subList(0, 30)) {
+            assertThat(Sql.next(url, sequence)).isEqualTo(100_001);
+        }
     }
 
     @Test

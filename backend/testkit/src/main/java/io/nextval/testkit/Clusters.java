@@ -19,6 +19,14 @@ import java.util.stream.Stream;
  * what still runs, prints the end of each node's log if the test failed, and else deletes the data.
  */
 public final class Clusters implements AfterEachCallback {
+    /**
+     * A setting for a cluster that starts with one sequencer group and splits by itself, as a
+     * user's does. Other clusters of several nodes have one group per node, and at least three,
+     * because more can go wrong between groups.
+     */
+    public static final String DEFAULT_GROUPS = "default groups";
+
+    private static final String GROUPS = "-Dnextval.raft.groups=";
     private static final int TAIL_LINES = 80;
 
     private final List<Path> directories = new ArrayList<>();
@@ -47,8 +55,13 @@ public final class Clusters implements AfterEachCallback {
 
     /** A cluster of these nodes, which write their output into {@code directory} once started. */
     public TestCluster prepare(List<NodeAddress> addresses, Path directory, String... settings) {
-        TestCluster cluster =
-                new TestCluster(Distribution.find(), addresses, directory, List.of(settings));
+        List<String> all = new ArrayList<>(List.of(settings));
+        if (!all.remove(DEFAULT_GROUPS)
+                && addresses.size() > 1
+                && all.stream().noneMatch(each -> each.startsWith(GROUPS))) {
+            all.add(GROUPS + Math.max(3, addresses.size()));
+        }
+        TestCluster cluster = new TestCluster(Distribution.find(), addresses, directory, all);
         clusters.add(cluster);
         return cluster;
     }

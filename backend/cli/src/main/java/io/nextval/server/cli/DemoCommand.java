@@ -8,7 +8,6 @@ import io.nextval.server.cli.local.ClusterLayout;
 import io.nextval.server.cli.local.LocalCluster;
 import io.nextval.server.cli.local.ServerProcess;
 import io.nextval.server.cli.terminal.Streams;
-import io.nextval.server.cluster.bootstrap.SequencerGroups;
 import io.nextval.server.config.HostPort;
 import io.nextval.server.config.StartupException;
 
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code nextval demo}: a cluster of server processes on this machine, and a SQL prompt on it. */
@@ -106,12 +106,7 @@ final class DemoCommand implements Callable<Integer> {
                                 + (nodes == 1 ? " server process in " : " server processes in ")
                                 + directory.path());
         try {
-            return LocalCluster.start(
-                    directory,
-                    nodes,
-                    port,
-                    SequencerGroups.optionsOnOneMachine(
-                            nodes, Runtime.getRuntime().availableProcessors()));
+            return LocalCluster.start(directory, nodes, port, List.of());
         } catch (IOException | RuntimeException e) {
             directory.deleteIfTemporary();
             throw e;

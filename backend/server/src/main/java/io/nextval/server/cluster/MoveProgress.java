@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * The progress of the slot moves, as the catalog knows it. Immutable.
@@ -24,6 +25,7 @@ import java.util.Locale;
  * @param transfers how many slot moves and renames were ever committed
  * @param fixed whether an operator has set {@code wantedGroups}
  * @param leaderZone the zone whose nodes should lead; empty for any
+ * @param splits why the cluster has added each group that it added by itself
  */
 public record MoveProgress(
         List<SlotRun> slots,
@@ -32,14 +34,15 @@ public record MoveProgress(
         List<MoveInfo> decided,
         long transfers,
         boolean fixed,
-        String leaderZone) {
+        String leaderZone,
+        Map<Integer, String> splits) {
 
     /** The progress of a cluster that has no slot map yet. */
     public static final MoveProgress NONE = settled(List.of());
 
     /** The progress of a slot map for which no move is planned. */
     public static MoveProgress settled(List<SlotRun> slots) {
-        return new MoveProgress(slots, 0, null, List.of(), 0, false, "");
+        return new MoveProgress(slots, 0, null, List.of(), 0, false, "", Map.of());
     }
 
     /** Thread-safe, but only the applying thread gets all parts as of one log entry. */
@@ -52,7 +55,8 @@ public record MoveProgress(
                 placement.moves(),
                 placement.transfers(),
                 placement.fixed(),
-                placement.leaderZone());
+                placement.leaderZone(),
+                placement.splits());
     }
 
     /** The move that is under way and not yet decided; null if there is none. */

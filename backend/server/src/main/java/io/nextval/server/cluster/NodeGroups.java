@@ -5,6 +5,7 @@ import io.nextval.server.cluster.bootstrap.ClusterJoin;
 import io.nextval.server.cluster.bootstrap.ControlRequestHandler;
 import io.nextval.server.cluster.bootstrap.NodeIntroduction;
 import io.nextval.server.cluster.bootstrap.NodeRegistration;
+import io.nextval.server.cluster.bootstrap.SequencerGroups;
 import io.nextval.server.cluster.bootstrap.StaleDataDirectoryGuard;
 import io.nextval.server.cluster.consistency.ConsistencyCheck;
 import io.nextval.server.cluster.control.ControlPlane;
@@ -309,7 +310,8 @@ public final class NodeGroups implements AutoCloseable {
     private NodeIntroduction nodeIntroduction(UUID incarnation) {
         NodeIdentity known = identity;
         if (known == null) {
-            return new NodeIntroduction(config.id(), incarnation, null, 0, config.peers());
+            return new NodeIntroduction(
+                    config.id(), incarnation, null, SequencerGroups.wanted(), config.peers());
         }
         NodeTracker running = tracker;
         Map<String, HostPort> nodes =

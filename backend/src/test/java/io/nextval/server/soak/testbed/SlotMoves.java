@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Sets the number of groups, and follows the slot moves that the cluster then makes. Any thread.
  */
 public final class SlotMoves {
-    /** For {@link #setGroups}: the number follows the nodes. */
+    /** For {@link #setGroups}: the cluster keeps its groups, and may add more. */
     public static final int AUTOMATIC = 0;
 
     private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
@@ -40,7 +40,10 @@ public final class SlotMoves {
     /** The state of each decided move by its number. The view keeps only the latest ones. */
     private final Map<Long, String> decided = new ConcurrentHashMap<>();
 
-    private volatile int groups = AUTOMATIC;
+    private volatile boolean automatic = true;
+
+    /** The number that was set last; 0 before that. */
+    private volatile int groups;
 
     SlotMoves(Testbed bed, List<NodeAddress> addresses) {
         this.bed = bed;
@@ -56,11 +59,12 @@ public final class SlotMoves {
                         return statement.execute(sql);
                     }
                 });
-        groups = number;
+        automatic = number == AUTOMATIC;
+        groups = automatic ? groups : number;
     }
 
     public boolean isAutomatic() {
-        return groups == AUTOMATIC;
+        return automatic;
     }
 
     /** Asks the nodes in turn; empty if none answers. */
@@ -79,13 +83,9 @@ public final class SlotMoves {
         return Optional.empty();
     }
 
-    /**
-     * Whether the slots are where the last {@link #setGroups} and the number of nodes want them.
-     */
+    /** Whether the slots are where the last {@link #setGroups} wants them. */
     public boolean isFinal(Spread spread) {
-        int nodes = spread.topology().nodes().size();
-        int automatic = nodes >= 3 ? nodes : spread.slotsByGroup().size();
-        return spread.isEvenOver(isAutomatic() ? automatic : groups);
+        return spread.isEvenOver(groups == 0 ? spread.slotsByGroup().size() : groups);
     }
 
     /** Notes the moves that were decided, and returns how many are still planned or under way. */

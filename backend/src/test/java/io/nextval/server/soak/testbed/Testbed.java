@@ -36,11 +36,10 @@ public final class Testbed implements AutoCloseable {
     /** For a node to start, and for the cluster to be whole again after a fault. */
     public static final Duration RECOVERY_LIMIT = Duration.ofSeconds(90);
 
-    /** Snapshots, purges, comparisons, voter replacement and regrouping happen within seconds. */
+    /** Snapshots, purges, comparisons and voter replacement happen within seconds. */
     private static final String[] SETTINGS = {
         "-Dnextval.raft.snapshotThreshold=300",
         "-Dnextval.raft.logPreserve=30",
-        "-Dnextval.raft.regroupSeconds=3",
         "-Dnextval.raft.compareMillis=6000",
         "-Dnextval.raft.replaceVoterAfterMillis=4000"
     };

@@ -114,6 +114,8 @@ public interface CommandHandler<R> {
 
     R apply(PlanGroupsCommand command);
 
+    R apply(SplitCommand command);
+
     R apply(AddGroupCommand command);
 
     R apply(BeginMoveCommand command);

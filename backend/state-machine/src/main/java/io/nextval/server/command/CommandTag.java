@@ -76,7 +76,8 @@ public enum CommandTag {
     ADD_GROUP(86, AddGroupCommand::read),
     PLAN_GROUPS(87, PlanGroupsCommand::read),
     SET_GROUPS(88, SetGroupsCommand::read),
-    SET_LEADER_ZONE(89, SetLeaderZoneCommand::read);
+    SET_LEADER_ZONE(89, SetLeaderZoneCommand::read),
+    SPLIT(90, SplitCommand::read);
 
     private static final @Nullable CommandTag[] BY_NUMBER = new CommandTag[256];
 

@@ -3,7 +3,10 @@ package io.nextval.server.command;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
 
-/** Sets how many groups should own slots, unless an operator has fixed the number. Idempotent. */
+/**
+ * Sets how many groups should own slots, unless an operator has fixed the number. Only release
+ * 0.2.0 writes it. Idempotent.
+ */
 public record PlanGroupsCommand(int groups) implements Command {
 
     @Override

@@ -8,7 +8,7 @@ import io.nextval.wire.codec.ByteWriter;
  * {@code ALTER CLUSTER SET GROUPS}.
  *
  * @param groups how many groups should own slots
- * @param fixed false lets the number follow the nodes from now on
+ * @param fixed false lets the cluster add groups by itself from now on
  */
 public record SetGroupsCommand(Ticket ticket, int groups, boolean fixed)
         implements Command.Ticketed {

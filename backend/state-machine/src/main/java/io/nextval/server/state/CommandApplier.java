@@ -65,6 +65,7 @@ import io.nextval.server.command.SetQuotaCommand;
 import io.nextval.server.command.SetReplicasCommand;
 import io.nextval.server.command.SetSequenceOwnerCommand;
 import io.nextval.server.command.SetValueCommand;
+import io.nextval.server.command.SplitCommand;
 import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.command.UseSequenceCommand;
@@ -156,7 +157,9 @@ final class CommandApplier implements CommandHandler<Answer> {
         if (command.groupKind() == (isCatalog ? GroupKind.SEQUENCER : GroupKind.CATALOG)) {
             return Refusals.otherKindOfGroup(group, isCatalog);
         } else if (command.feature() == Feature.INVARIANTS
-                && (!isCatalog || command instanceof SetClusterVersionCommand)
+                && (!isCatalog
+                        || command instanceof SetClusterVersionCommand
+                        || command instanceof SplitCommand)
                 && (!sequences.damage().enforced() || command instanceof CheckSequencesCommand)) {
             stamp(now);
             sequences.damage().checkAll(now);
@@ -475,6 +478,11 @@ final class CommandApplier implements CommandHandler<Answer> {
     @Override
     public Answer apply(PlanGroupsCommand command) {
         return withTransfers(catalog.placement().plan(command.groups()));
+    }
+
+    @Override
+    public Answer apply(SplitCommand command) {
+        return withTransfers(catalog.placement().split(command.groups(), command.reason()));
     }
 
     @Override

@@ -114,11 +114,13 @@ public final class StatusQueries {
     private PlannerStatus planner() throws SQLException {
         String[] zone = {""};
         List<Integer> spare = new ArrayList<>();
+        Map<Integer, String> splits = new HashMap<>();
         each(
                 "SELECT * FROM nextval.groups ORDER BY group_id",
                 r -> {
                     if (has(r, "leader_zone")) { // since 0.3.0
                         zone[0] = text(r, "leader_zone");
+                        splits.put(r.getInt("group_id"), text(r, "added_because"));
                     }
                     if (has(r, "state") && text(r, "state").equals("spare")) { // since 0.2.0
                         spare.add(r.getInt("group_id"));
@@ -136,7 +138,8 @@ public final class StatusQueries {
                                         r.getString("action"),
                                         r.getString("reason"),
                                         text(r, "obstacle"))));
-        return new PlannerStatus(zone[0], spare, actions);
+        splits.values().removeIf(String::isEmpty);
+        return new PlannerStatus(zone[0], spare, splits, actions);
     }
 
     private Moves moves() throws SQLException {

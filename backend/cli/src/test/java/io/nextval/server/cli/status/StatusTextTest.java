@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 @Timeout(30)
 class StatusTextTest {
@@ -162,7 +163,7 @@ class StatusTextTest {
                         List.of(),
                         List.of(),
                         ClusterStatus.Moves.NONE,
-                        new PlannerStatus("a\nb", List.of(4, 5), actions));
+                        new PlannerStatus("a\nb", List.of(4, 5), Map.of(), actions));
 
         assertThat(status.well()).isTrue();
         assertThat(StatusText.of(status))

@@ -44,6 +44,9 @@ final class BootstrapHandshake {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapHandshake.class);
     private static final long ASK_AGAIN_MILLIS = 300;
 
+    /** What the nodes have agreed on; the catalog counts as a group. */
+    record Agreement(UUID cluster, int groups) {}
+
     private final PeerClient client;
     private final PeerPort port;
     private final NodeConfig config;
@@ -70,10 +73,10 @@ final class BootstrapHandshake {
      *
      * @param incarnation the id of this node's data directory
      * @param stopped cancels the wait
-     * @return the cluster id; null if cancelled
+     * @return null if cancelled
      * @throws StartupException if this node has the wrong peer list or has lost its data
      */
-    static @Nullable UUID await(
+    static @Nullable Agreement await(
             RaftNode raft,
             PeerPort port,
             NodeConfig config,
@@ -88,13 +91,16 @@ final class BootstrapHandshake {
         }
     }
 
-    private @Nullable UUID await(BooleanSupplier stopped) throws InterruptedException {
+    private @Nullable Agreement await(BooleanSupplier stopped) throws InterruptedException {
         long reportAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
         Level level = Level.INFO; // nodes may be started one after the other
         while (!stopped.getAsBoolean()) {
             askAll();
             if (missing.isEmpty()) {
-                return clusterId();
+                return new Agreement(
+                        clusterId(),
+                        SequencerGroups.agreed(
+                                answered.values().stream().map(NodeIntroduction::groups).toList()));
             }
             if (System.nanoTime() - reportAt > 0) {
                 LOG.atLevel(level)

@@ -107,15 +107,15 @@ public final class ClusterBootstrap {
         Map<String, HostPort> peers =
                 config.single() ? Map.of(config.id(), port.address()) : config.peers();
         UUID incarnation = directory.incarnation();
-        UUID cluster =
+        BootstrapHandshake.Agreement agreed =
                 peers.size() == 1
-                        ? UUID.randomUUID()
+                        ? new BootstrapHandshake.Agreement(
+                                UUID.randomUUID(), config.single() ? 2 : SequencerGroups.wanted())
                         : BootstrapHandshake.await(raft, port, config, incarnation, stopped);
-        if (cluster == null) {
-            return null;
-        }
-        int groups = 1 + (config.single() ? 1 : SequencerGroups.of(peers.size()));
-        return NodeIdentity.create(config.id(), incarnation, cluster, groups, peers, false);
+        return agreed == null
+                ? null
+                : NodeIdentity.create(
+                        config.id(), incarnation, agreed.cluster(), agreed.groups(), peers, false);
     }
 
     /**

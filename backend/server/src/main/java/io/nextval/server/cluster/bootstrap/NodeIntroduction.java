@@ -16,7 +16,8 @@ import java.util.UUID;
  * @param id the node's name
  * @param incarnation the id of its data directory
  * @param cluster the id of its cluster; null until it has bootstrapped or joined one
- * @param groups the number of groups in that cluster, including the catalog
+ * @param groups the number of groups in that cluster, including the catalog; before a bootstrap,
+ *     see {@link SequencerGroups#agreed}
  * @param nodes the Raft addresses of the cluster's nodes, by {@linkplain
  *     io.nextval.server.consensus.raft.PeerIds peer id}
  */

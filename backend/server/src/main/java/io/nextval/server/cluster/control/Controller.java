@@ -161,7 +161,8 @@ public final class Controller {
         Step step = requireNonNull(action.step());
         boolean repeated = step.equals(lastSteps.put(action.group(), step));
         boolean quiet =
-                step instanceof Step.BeginMove || (repeated && !(step instanceof Step.Transfer));
+                (step instanceof Step.BeginMove move && move.run().slots() > 1)
+                        || (repeated && !(step instanceof Step.Transfer));
         LOG.atLevel(quiet ? Level.DEBUG : Level.INFO)
                 .log("group {}: {}, because {}", action.group(), action.text(), action.reason());
         if (!repeated && step instanceof Step.Reconfigure change && change.replacesDead()) {

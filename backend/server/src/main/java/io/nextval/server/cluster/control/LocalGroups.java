@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  * and futures complete on any thread. A future that fails leaves the outcome unknown.
  */
 public interface LocalGroups {
+    /** Only the controller's thread may call it. */
     Observation observe();
 
     /** This node's replica of a group that {@link #observe} has listed. */

@@ -2,7 +2,9 @@ package io.nextval.server.cluster.control;
 
 import io.nextval.server.cluster.directory.DataDirectory;
 import io.nextval.server.cluster.directory.NodeIdentity;
+import io.nextval.server.cluster.health.Fill;
 import io.nextval.server.cluster.health.Observation;
+import io.nextval.server.cluster.health.ProcessorUse;
 import io.nextval.server.cluster.health.Timing;
 import io.nextval.server.cluster.membership.NodeTracker;
 import io.nextval.server.cluster.transaction.TwoPhaseCommitCoordinator;
@@ -11,6 +13,7 @@ import io.nextval.server.consensus.raft.GroupReplica;
 import io.nextval.server.consensus.raft.GroupUnavailableException;
 import io.nextval.server.consensus.raft.PeerIds;
 import io.nextval.server.consensus.raft.RaftNode;
+import io.nextval.server.state.GroupState;
 import io.nextval.server.threads.DaemonThreads;
 
 import org.slf4j.Logger;
@@ -39,6 +42,8 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
     private final ExecutorService threads =
             Executors.newCachedThreadPool(DaemonThreads.named("control-action"));
 
+    private final ProcessorMeter processors = new ProcessorMeter();
+    private final FillScanner fills = new FillScanner(threads);
     private volatile boolean warm;
     private volatile CompletableFuture<?> creation = CompletableFuture.completedFuture(null);
 
@@ -68,18 +73,26 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
         // The addresses follow the catalog a moment later.
         raft.replicas().get(0).state().nodes().forEach(node -> peers.add(node.id()));
         peers.remove(self);
+        List<Observation.Replica> replicas = raft.replicas().stream().map(this::observe).toList();
+        long commands = replicas.stream().mapToLong(each -> each.counts().commands()).sum();
         return new Observation(
                 peers,
                 raft.diskSlow(),
                 raft.diskOverdue(),
                 warm,
+                peers.isEmpty() ? ProcessorUse.IDLE : processors.observe(commands),
                 created,
-                raft.replicas().stream().map(RaftGroups::observe).toList());
+                replicas);
     }
 
     /** Ratis may throw while a group closes, which must not stop the planning for the others. */
-    private static Observation.Replica observe(GroupReplica replica) {
-        long commands = replica.meters().commands();
+    private Observation.Replica observe(GroupReplica replica) {
+        GroupState state = replica.state();
+        Observation.Counts counts =
+                new Observation.Counts(
+                        replica.meters().commands(),
+                        state.appliedEntries(),
+                        state.sequences()::calls);
         try {
             return new Observation.Replica(
                     replica.peers(),
@@ -88,13 +101,14 @@ public final class RaftGroups implements LocalGroups, AutoCloseable {
                     replica.term(),
                     replica.keepsUp(),
                     replica.following(),
-                    commands,
-                    replica.state());
+                    counts,
+                    fills.observe(replica, log(GroupState.CATALOG_GROUP).leading()),
+                    state);
         } catch (RuntimeException e) {
             LOG.debug("group {} cannot be observed", replica.group(), e);
             GroupPeers unknown = new GroupPeers(List.of(), List.of(), false);
             return new Observation.Replica(
-                    unknown, "", false, 0, false, Set.of(), commands, replica.state());
+                    unknown, "", false, 0, false, Set.of(), counts, Fill.NONE, state);
         }
     }
 

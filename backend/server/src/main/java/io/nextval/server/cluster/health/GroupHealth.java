@@ -26,6 +26,8 @@ public record GroupHealth(
         boolean tenured,
         double load,
         double latestLoad,
+        Traffic traffic,
+        Fill fill,
         Contents contents) {
     /**
      * The other replicas, as the leader sees them.

@@ -57,6 +57,7 @@ public final class HealthTracker {
     private final Map<String, Heard> heard = new HashMap<>();
     private final Map<Integer, Leadership> leaderships = new HashMap<>();
     private final List<GroupLoad> loads = new ArrayList<>();
+    private final List<TrafficMeter> meters = new ArrayList<>();
     private final Fault slow = new Fault();
     private final Fault partial = new Fault();
     private final Fault cutOff = new Fault();
@@ -119,9 +120,10 @@ public final class HealthTracker {
     private GroupHealth group(int number, Observation.Replica replica, long nowNanos) {
         if (number == loads.size()) {
             loads.add(new GroupLoad());
+            meters.add(new TrafficMeter());
         }
         GroupLoad load = loads.get(number);
-        load.observe(replica.commands(), replica.keepsUp(), nowNanos);
+        load.observe(replica.counts().commands(), replica.keepsUp(), nowNanos);
         GroupHealth.Followers followers = GroupHealth.Followers.NONE;
         boolean tenured = false;
         String leader = replica.leader().equals(self) ? "" : replica.leader();
@@ -151,6 +153,8 @@ public final class HealthTracker {
                 tenured,
                 load.smoothed(),
                 load.latest(),
+                meters.get(number).observe(replica, load.smoothed(), nowNanos),
+                replica.fill(),
                 GroupHealth.Contents.of(replica.state()));
     }
 
@@ -213,7 +217,8 @@ public final class HealthTracker {
                         ready,
                         majority,
                         serving,
-                        silent);
+                        silent,
+                        seen.processors());
         return new Heartbeat(
                 own.version(),
                 own.heapBytes(),
@@ -225,7 +230,8 @@ public final class HealthTracker {
                 ready,
                 majority,
                 serving,
-                silent);
+                silent,
+                seen.processors());
     }
 
     private static Connectivity connectivity(boolean isPartial, boolean isCutOff) {

@@ -31,7 +31,8 @@ public record Heartbeat(
         Set<Integer> ready,
         boolean reachesMajority,
         Set<String> serving,
-        Set<String> silent) {
+        Set<String> silent,
+        ProcessorUse processors) {
     /** Stands for the heartbeat of a node that has never answered. */
     public static final Heartbeat NONE = starting(ClusterVersion.UNKNOWN, 0);
 
@@ -59,6 +60,7 @@ public record Heartbeat(
                 Set.of(),
                 false,
                 Set.of(),
-                Set.of());
+                Set.of(),
+                ProcessorUse.IDLE);
     }
 }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * <pre>
  * heartbeat := version | heap bytes | stopping | connectivity u8 | slow disk | warm | recovering
  *            | n, ready group… | reaches a majority | n, serving node… | n, silent node…
+ *              | percent of all processors u8 | percent of the busiest thread u8
  * </pre>
  *
  * <p>A later version may append fields, which earlier versions ignore.
@@ -47,6 +48,8 @@ public final class HeartbeatCodec {
             out.writeUnsigned(nodes.size());
             nodes.forEach(out::writeText);
         }
+        out.writeByte(heartbeat.processors().all());
+        out.writeByte(heartbeat.processors().thread());
         return Base64.getEncoder().encodeToString(out.toByteArray());
     }
 
@@ -72,7 +75,9 @@ public final class HeartbeatCodec {
                 set(in, () -> (int) in.readUpTo(Slots.COUNT, "group")),
                 in.readBoolean("majority"),
                 set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
-                set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")));
+                set(in, () -> in.readText(CommandLimits.NODE_TEXT_BYTES_MAX, "node")),
+                new ProcessorUse(
+                        in.readByteUpTo(100, "processors"), in.readByteUpTo(100, "thread")));
     }
 
     private static <T> Set<T> set(ByteReader in, Supplier<T> element) {

@@ -72,6 +72,7 @@ public final class LegacyStatus {
                         .collect(Collectors.toSet()),
                 true,
                 Set.of(),
-                Set.of());
+                Set.of(),
+                ProcessorUse.IDLE);
     }
 }

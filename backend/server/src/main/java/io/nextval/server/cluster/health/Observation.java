@@ -5,6 +5,7 @@ import io.nextval.server.state.GroupState;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 
 /**
  * What a node sees of itself and of its replicas at one moment.
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param slowDisk whether its latest timed fsync was slow
  * @param diskOverdue whether an fsync is overdue; the node can then neither commit nor transfer
  * @param warm see {@link Heartbeat#warm}
+ * @param processors how busy it is
  * @param createdGroups how many groups it has finished creating, the catalog included
  * @param replicas by group number
  */
@@ -21,6 +23,7 @@ public record Observation(
         boolean slowDisk,
         boolean diskOverdue,
         boolean warm,
+        ProcessorUse processors,
         int createdGroups,
         List<Replica> replicas) {
     /**
@@ -30,7 +33,6 @@ public record Observation(
      * @param leading whether this node leads, and has applied all earlier terms
      * @param keepsUp whether this node has applied nearly all that is committed
      * @param following on the leader, the ids of the nodes that have nearly all of the log
-     * @param commands how many commands this node has applied
      */
     public record Replica(
             GroupPeers peers,
@@ -39,6 +41,14 @@ public record Observation(
             long term,
             boolean keepsUp,
             Set<String> following,
-            long commands,
+            Counts counts,
+            Fill fill,
             GroupState state) {}
+
+    /**
+     * What this node has applied of one group so far.
+     *
+     * @param calls the draws and settles of a slot
+     */
+    public record Counts(long commands, long entries, IntUnaryOperator calls) {}
 }

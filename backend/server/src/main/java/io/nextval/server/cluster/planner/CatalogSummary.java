@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
  * @param nextVoters the first voters of the next group that this node must create; empty for none
  * @param moves the slot moves that would give the groups equal shares
  * @param task the cross-group transaction that is under way
- * @param lastMove the latest slot move that was decided
+ * @param decided the latest slot moves, the oldest first
  * @param heapBytes the heap on which the memory budget is based; 0 if there is no budget
  */
 public record CatalogSummary(
@@ -49,7 +49,7 @@ public record CatalogSummary(
         List<String> nextVoters,
         List<Task.MoveSlots> moves,
         @Nullable TaskInfo task,
-        @Nullable MoveInfo lastMove,
+        List<MoveInfo> decided,
         long heapBytes) {
     /**
      * Reads a replica of the catalog, on any thread.
@@ -86,13 +86,24 @@ public record CatalogSummary(
                         : List.of(),
                 SlotPlan.moves(slots, wanted),
                 task,
-                decided.isEmpty() ? null : decided.get(decided.size() - 1),
+                decided,
                 catalog.memory().budget().heapBytes());
     }
 
     /** Whether the cluster has a slot map. Before that, not all its nodes may be registered. */
     public boolean formed() {
         return !slots.isEmpty();
+    }
+
+    /** The latest slot move that was decided. */
+    public @Nullable MoveInfo lastMove() {
+        return decided.isEmpty() ? null : decided.get(decided.size() - 1);
+    }
+
+    IntStream slotsOf(int group) {
+        return slots.stream()
+                .filter(run -> run.group() == group)
+                .flatMapToInt(run -> IntStream.rangeClosed(run.firstSlot(), run.lastSlot()));
     }
 
     /** The node that is being removed; at most one is. */

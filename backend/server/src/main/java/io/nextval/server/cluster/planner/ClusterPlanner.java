@@ -35,7 +35,11 @@ public final class ClusterPlanner {
         List<LeaderLayout.Choice> choices = LeaderLayout.choices(catalog, health.groups());
         History history =
                 before.observed(
-                        catalog, before.loads().observed(health, choices, nowNanos), nowNanos);
+                        catalog,
+                        before.loads().observed(health, choices, nowNanos),
+                        before.saturation()
+                                .observed(catalog, health, settings.patienceNanos(), nowNanos),
+                        nowNanos);
         LeaderRules leaders = new LeaderRules(catalog, health, choices, history, nowNanos);
         MembershipRules members = new MembershipRules(settings.peer(), catalog, health);
         boolean stopping = health.node(health.self()).heartbeat().stopping();

@@ -14,18 +14,16 @@ import java.util.TreeMap;
  *
  * @param running the action that is under way in each group
  * @param failures the recent failures, by {@link #key}
- * @param nodeCount how many nodes the catalog lists
- * @param nodeCountNanos since when it has listed so many, none of them leaving
  */
 public record History(
         Map<Integer, Action> running,
         Map<String, Failure> failures,
         LoadHistory loads,
         Moves moves,
-        int nodeCount,
-        long nodeCountNanos) {
+        Saturation saturation) {
     public static final History EMPTY =
-            new History(Map.of(), Map.of(), LoadHistory.EMPTY, new Moves(0, 0, 0, 0), 0, 0);
+            new History(
+                    Map.of(), Map.of(), LoadHistory.EMPTY, new Moves(0, 0, 0, 0), Saturation.NONE);
 
     private static final int TRANSFER_DOUBLINGS = 2;
     private static final int STEP_DOUBLINGS = 4;
@@ -65,22 +63,20 @@ public record History(
     }
 
     /** Notes what has changed in the catalog. */
-    History observed(CatalogSummary catalog, LoadHistory newLoads, long nowNanos) {
-        int nodes = catalog.nodes().size();
-        boolean stable = nodes == nodeCount && catalog.leaving() == null;
+    History observed(
+            CatalogSummary catalog, LoadHistory newLoads, Saturation newSaturation, long nowNanos) {
         return new History(
                 running,
                 failures,
                 newLoads,
                 moves.after(catalog.lastMove(), nowNanos),
-                nodes,
-                stable ? nodeCountNanos : nowNanos);
+                newSaturation);
     }
 
     History started(Action action) {
         Map<Integer, Action> all = new TreeMap<>(running);
         all.put(action.group(), action);
-        return new History(all, failures, loads, moves, nodeCount, nodeCountNanos);
+        return new History(all, failures, loads, moves, saturation);
     }
 
     /**
@@ -111,12 +107,12 @@ public record History(
                                 moves.atNanos());
             }
         }
-        return new History(others, recent, loads, rotated, nodeCount, nodeCountNanos);
+        return new History(others, recent, loads, rotated, saturation);
     }
 
     /** Forgets the failures, so that a node which shuts down tries every voter once more. */
     public History withoutFailures() {
-        return new History(running, Map.of(), loads, moves, nodeCount, nodeCountNanos);
+        return new History(running, Map.of(), loads, moves, saturation);
     }
 
     /** Whether a transfer to this node has failed so recently that it is not tried again yet. */

@@ -2,12 +2,13 @@ package io.nextval.server.cluster.planner;
 
 import io.nextval.server.cluster.health.ClusterHealth;
 import io.nextval.server.cluster.health.GroupHealth;
+import io.nextval.server.cluster.health.SlotWeights;
 import io.nextval.server.cluster.membership.GroupLayout;
 import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
-import io.nextval.server.command.PlanGroupsCommand;
 import io.nextval.server.command.Replicas;
+import io.nextval.server.command.SplitCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.config.HeapPlan;
 import io.nextval.server.state.GroupState;
@@ -16,12 +17,14 @@ import io.nextval.server.state.view.MoveInfo;
 import io.nextval.server.state.view.TaskInfo;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the groups follow the nodes. The catalog's leader sets the wanted number of groups, adds
+ * Spreads the slots over the groups. The catalog's leader follows the {@link SpreadRules}, adds
  * groups, and starts the moves of the {@code SlotPlan} one batch at a time. Every node creates the
  * groups that the catalog lists. {@code TransferProtocol} explains why a move keeps the guarantees.
  */
@@ -62,32 +65,23 @@ final class SlotRules {
     /** The actions of the catalog's leader. */
     List<Action> next() {
         List<Action> actions = new ArrayList<>();
-        int nodes = catalog.nodes().size();
-        int automatic = GroupCount.automatic(nodes, catalog.wantedGroups());
         if (!catalog.formed()) {
             return actions;
-        } else if (settings.regroups()
-                && !catalog.groupsFixed()
-                && automatic != catalog.wantedGroups()) {
-            boolean stable = nowNanos - history.nodeCountNanos() > settings.regroupNanos();
-            actions.add(
-                    BootstrapRules.propose(
-                                    CATALOG,
-                                    Action.Kind.GROUPS,
-                                    "spread the slots over " + automatic + " groups",
-                                    "the cluster has " + nodes + " nodes",
-                                    new PlanGroupsCommand(automatic))
-                            .unless(
-                                    stable
-                                            ? Flaw.firstSilent(health)
-                                            : "the number of nodes has just changed"));
-        } else {
-            if (catalog.groups() < catalog.wantedGroups()) {
-                actions.add(addGroup(catalog.groups() + 1));
-            }
-            if (!catalog.moves().isEmpty()) {
-                actions.add(move());
-            }
+        }
+        if (catalog.groups() < catalog.wantedGroups()) {
+            actions.add(addGroup(catalog.groups() + 1));
+        }
+        if (!catalog.moves().isEmpty()) {
+            actions.add(move(nextMove(), shares()));
+        } else if (health.catalog().contents().version() >= ClusterVersion.V0_3) {
+            new SpreadRules(settings, catalog, health)
+                    .next(history.saturation())
+                    .map(
+                            remedy ->
+                                    remedy.move() == null
+                                            ? split(remedy.reason())
+                                            : move(remedy.move(), remedy.reason()))
+                    .ifPresent(actions::add);
         }
         actions.replaceAll(action -> action.unless(obstacleToAll()));
         return actions;
@@ -101,7 +95,20 @@ final class SlotRules {
         return leaving == null ? "" : Flaw.LEAVING.of(leaving.record().id());
     }
 
-    /** Every node must be there to create a new group. */
+    private Action split(String reason) {
+        int groups = catalog.wantedGroups() + 1;
+        return BootstrapRules.propose(
+                        CATALOG,
+                        Action.Kind.GROUPS,
+                        "spread the slots over " + groups + " groups",
+                        reason,
+                        new SplitCommand(groups, reason))
+                .unless(
+                        groups > catalog.groups()
+                                ? obstacleToAdding(groups)
+                                : Flaw.firstSilent(health));
+    }
+
     private Action addGroup(int group) {
         List<String> voters =
                 GroupLayout.voters(
@@ -113,6 +120,13 @@ final class SlotRules {
         Command add =
                 new AddGroupCommand(
                         group, voters.size() > 1 ? voters : health.catalog().peers().voters());
+        return BootstrapRules.propose(
+                        CATALOG, Action.Kind.GROUPS, "add group " + group, shares(), add)
+                .unless(obstacleToAdding(group));
+    }
+
+    /** Every node must be there to create a new group. */
+    private String obstacleToAdding(int group) {
         long used = health.groups().stream().mapToLong(each -> each.contents().dataBytes()).sum();
         String obstacle = Flaw.firstSilent(health);
         if (group > health.groups().size() || !health.groups().get(group - 1).keepsUp()) {
@@ -123,9 +137,7 @@ final class SlotRules {
             obstacle =
                     "the remaining memory budget would not hold the data; give every node a larger heap";
         }
-        return BootstrapRules.propose(
-                        CATALOG, Action.Kind.GROUPS, "add group " + group, shares(), add)
-                .unless(obstacle);
+        return obstacle;
     }
 
     private String shares() {
@@ -135,22 +147,46 @@ final class SlotRules {
     }
 
     /** A group that is down or a slot that is too large must not hold up the other moves. */
-    private Action move() {
-        History.Moves past = history.moves();
+    private Task.MoveSlots nextMove() {
         List<Task.MoveSlots> moves = new ArrayList<>(catalog.moves());
-        Collections.rotate(moves, -past.skipped());
+        Collections.rotate(moves, -history.moves().skipped());
         Task.MoveSlots run =
                 moves.stream()
                         .filter(move -> obstacle(move).isEmpty())
                         .findFirst()
                         .orElse(moves.get(0));
+        return run.slots() == 1 && run.from() < health.groups().size() ? quietest(run) : run;
+    }
+
+    /** A group that was given a heavy slot returns another one, with as few calls as possible. */
+    private Task.MoveSlots quietest(Task.MoveSlots planned) {
+        BitSet movedAlone = new BitSet();
+        catalog.decided().stream()
+                .map(MoveInfo::move)
+                .filter(move -> move.slots() == 1)
+                .forEach(move -> movedAlone.set(move.firstSlot()));
+        SlotWeights calls = health.groups().get(planned.from()).traffic().bySlot();
+        int slot =
+                catalog.slotsOf(planned.from())
+                        .boxed()
+                        .min(
+                                Comparator.<Integer, Boolean>comparing(movedAlone::get)
+                                        .thenComparingDouble(calls::of)
+                                        .thenComparingInt(
+                                                each -> Math.abs(each - planned.firstSlot())))
+                        .orElseThrow();
+        return new Task.MoveSlots(slot, slot, planned.from(), planned.to());
+    }
+
+    private Action move(Task.MoveSlots run, String reason) {
+        History.Moves past = history.moves();
         boolean targetHasSlots =
                 catalog.slots().stream().anyMatch(owned -> owned.group() == run.to());
         String obstacle = obstacle(run);
         MoveInfo last = catalog.lastMove();
         TaskInfo task = catalog.task();
         if (task != null && task.task() instanceof Task.MoveSlots moving) {
-            return new Action(CATALOG, Action.Kind.SLOTS, text(moving), shares(), "", null);
+            return new Action(CATALOG, Action.Kind.SLOTS, text(moving), reason, "", null);
         } else if (task != null) {
             obstacle = "a statement on several groups is running";
         } else if (last != null && nowNanos - past.atNanos() < past.pauseNanos()) {
@@ -160,13 +196,18 @@ final class SlotRules {
                         CATALOG,
                         Action.Kind.SLOTS,
                         text(run),
-                        shares(),
+                        reason,
                         new Step.BeginMove(run, past.aborted(), targetHasSlots))
                 .unless(obstacle);
     }
 
     private static String text(Task.MoveSlots move) {
-        return "move slots from group " + move.from() + " to group " + move.to();
+        return "move "
+                + (move.slots() == 1 ? "slot " + move.firstSlot() : "slots")
+                + " from group "
+                + move.from()
+                + " to group "
+                + move.to();
     }
 
     /** Slots must not lose fault tolerance, features or their memory limit by a move. */

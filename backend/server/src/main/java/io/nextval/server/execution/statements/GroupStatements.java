@@ -1,12 +1,9 @@
 package io.nextval.server.execution.statements;
 
 import io.nextval.server.cluster.ClusterView;
-import io.nextval.server.cluster.bootstrap.SequencerGroups;
-import io.nextval.server.cluster.planner.GroupCount;
 import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.state.GroupState;
-import io.nextval.server.state.StateLimits;
 import io.nextval.server.state.view.KnownNode;
 import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.sql.Errors;
@@ -85,21 +82,17 @@ final class GroupStatements {
         lines.add(
                 "Groups with slots: "
                         + change.wanted()
-                        + (number == null ? ", following the number of nodes" : ", fixed"));
+                        + (number == null
+                                ? ", and more when the load or the data needs them"
+                                : ", fixed"));
         lines.addAll(change.steps(placement.slots()));
         change.warnings().forEach(warning -> lines.add("Warning: " + warning));
         return lines;
     }
 
+    /** The cluster never merges groups by itself, so DEFAULT keeps those that it has. */
     private int automatic() {
-        int nodes = (int) view.knownNodes().stream().filter(node -> !node.leaving()).count();
-        return Math.min(
-                Math.max(
-                        1,
-                        SequencerGroups.isConfigured()
-                                ? placement().wantedGroups()
-                                : GroupCount.automatic(nodes, placement().wantedGroups())),
-                StateLimits.GROUPS_MAX);
+        return Math.max(1, placement().wantedGroups());
     }
 
     private GroupChange checked(long number) throws SqlException {

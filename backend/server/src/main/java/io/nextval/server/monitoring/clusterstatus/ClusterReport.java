@@ -82,7 +82,7 @@ public record ClusterReport(
                         .map(GroupReport::group)
                         .filter(group -> moves.plannedSlotsOf(group) == 0)
                         .toList();
-        return new PlannerStatus(moves.leaderZone(), spare, actions());
+        return new PlannerStatus(moves.leaderZone(), spare, moves.splits(), actions());
     }
 
     /** How many more nodes may fail; not for {@link #EMPTY}. */

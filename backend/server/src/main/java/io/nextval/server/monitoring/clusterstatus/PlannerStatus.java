@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -15,11 +16,15 @@ import java.util.stream.Collectors;
  *
  * @param leaderZone the zone whose nodes should lead; empty for any
  * @param spareGroups the groups that have no slots and need none
+ * @param splits why the cluster has added each group that it added by itself
  * @param actions the actions of all nodes
  */
 public record PlannerStatus(
-        String leaderZone, List<Integer> spareGroups, List<ActionStatus> actions) {
-    public static final PlannerStatus NONE = new PlannerStatus("", List.of(), List.of());
+        String leaderZone,
+        List<Integer> spareGroups,
+        Map<Integer, String> splits,
+        List<ActionStatus> actions) {
+    public static final PlannerStatus NONE = new PlannerStatus("", List.of(), Map.of(), List.of());
 
     public PlannerStatus {
         spareGroups = List.copyOf(spareGroups);
@@ -35,12 +40,19 @@ public record PlannerStatus(
      */
     public record Summary(String heading, String text, String obstacle) {}
 
-    /** Sentences about the leader zone and the spare groups, in lower case and without a period. */
+    /**
+     * Sentences about the leader zone and the added and spare groups, in lower case and without a
+     * period.
+     */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!leaderZone.isEmpty()) {
             notes.add("the leader zone is " + leaderZone);
         }
+        new TreeMap<>(splits)
+                .forEach(
+                        (group, reason) ->
+                                notes.add("group " + group + " was added because " + reason));
         if (!spareGroups.isEmpty()) {
             notes.add(
                     names(spareGroups)

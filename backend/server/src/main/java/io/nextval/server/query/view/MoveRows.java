@@ -37,7 +37,8 @@ final class MoveRows {
                 slots,
                 planned,
                 state,
-                CatalogRows.known(progress.leaderZone()));
+                CatalogRows.known(progress.leaderZone()),
+                progress.splits().get(group.group()));
     }
 
     /** The rows of {@code nextval.moves}, in the order in which the moves happen. */

@@ -28,9 +28,10 @@ final class HeartbeatCodecTest {
                     Set.of(2),
                     true,
                     Set.of("n2"),
-                    Set.of());
+                    Set.of(),
+                    new ProcessorUse(90, 40));
     private static final byte[] BYTES = {
-        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0
+        4, -128, -128, 64, 0, 1, 1, 1, 0, 1, 2, 1, 1, 2, 'n', '2', 0, 90, 40
     };
 
     private static String text(byte[] bytes) {

@@ -69,9 +69,8 @@ final class RandomRun {
                 oneIn(4)
                         ? random.nextInt(ClusterVersion.SECOND, ClusterVersion.CURRENT)
                         : firstVersion;
-        cluster.regroups = oneIn(3);
-        cluster.bootstrap(
-                zones, cluster.regroups ? zones.length() : random.nextInt(1, 4), firstVersion);
+
+        cluster.bootstrap(zones, oneIn(3) ? zones.length() : random.nextInt(1, 4), firstVersion);
         if (zones.length() > 1 && oneIn(4)) {
             cluster.time.run(random.nextLong(1_500 * MILLIS));
             SimulatedNode lost = cluster.any(cluster.nodes);
@@ -101,6 +100,12 @@ final class RandomRun {
     }
 
     private void disturb() {
+        if (oneIn(4)) {
+            cluster.demand.spread(cluster.demand.keys, 12, 0.9);
+        } else if (oneIn(8)) {
+            cluster.demand.spread(cluster.demand.calls, 4, Demand.CAPACITY);
+            cluster.run(random.nextInt(30, 40));
+        }
         for (int step = random.nextInt(2, 12); step > 0; step--) {
             if (oneIn(3)) {
                 operate();
@@ -209,6 +214,7 @@ final class RandomRun {
 
     /** Moves that are aborted repeat with a back-off for as long as their fault lasts. */
     private void holdFaults() {
+        cluster.demand.calls.clear();
         cluster.checks.require(
                 cluster.runUntil(
                         () ->

@@ -208,27 +208,6 @@ final class ScenarioTest {
     }
 
     @RepeatedTest(SEEDS)
-    void theGroupsFollowTheNodesOnceAllAnswer() {
-        SimulatedCluster cluster = cluster("aaa", 3);
-        cluster.regroups = true;
-        for (SimulatedNode node : cluster.nodes) {
-            node.kill();
-            node.start();
-        }
-        cluster.join("a", ClusterVersion.CURRENT);
-        assertThat(cluster.runUntil(() -> cluster.catalog().nodes().size() == 4, 10)).isTrue();
-        cluster.node("n4").kill();
-        cluster.run(20);
-        assertThat(obstacles(cluster, Action.Kind.GROUPS))
-                .containsExactly("node n4 does not answer");
-        assertThat(cluster.groups).hasSize(4);
-
-        cluster.heal();
-        cluster.converge(60);
-        assertThat(cluster.groups).hasSize(5);
-    }
-
-    @RepeatedTest(SEEDS)
     void theVersionRisesWithTheLastNodeAndUntilThenNamesIt() {
         SimulatedCluster cluster = new SimulatedCluster(seed);
         cluster.bootstrap("aaa", 3, ClusterVersion.V0_2);

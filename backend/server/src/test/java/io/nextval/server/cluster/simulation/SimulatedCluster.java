@@ -15,8 +15,8 @@ import io.nextval.server.command.BeginMoveCommand;
 import io.nextval.server.command.ClusterVersion;
 import io.nextval.server.command.Command;
 import io.nextval.server.command.ForgetNodeCommand;
-import io.nextval.server.command.PlanGroupsCommand;
 import io.nextval.server.command.SetClusterVersionCommand;
+import io.nextval.server.command.SplitCommand;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.GroupState;
 
@@ -50,14 +50,12 @@ final class SimulatedCluster {
     final List<SimulatedGroup> groups = new ArrayList<>();
     final Checks checks = new Checks(this);
     final Clients clients = new Clients(this);
+    final Demand demand = new Demand(this);
 
     /** What has happened, with the times. */
     final List<String> trace = new ArrayList<>();
 
     long replaceVoterNanos = 8 * SECONDS;
-
-    /** Whether nodes that start from now on make the groups follow the nodes. */
-    boolean regroups;
 
     /** A fault: the share of the polls that get no answer in time. */
     double lostHeartbeats;
@@ -180,6 +178,7 @@ final class SimulatedCluster {
         for (SimulatedGroup group : List.copyOf(groups)) {
             group.tick(stepNanos);
         }
+        demand.tick(stepNanos);
         ticks++;
         for (int i = 0; i < nodes.size(); i++) {
             SimulatedNode node = nodes.get((int) ((i + ticks) % nodes.size()));
@@ -209,7 +208,7 @@ final class SimulatedCluster {
             moved(removed.id + " is removed");
         } else if (command instanceof BeginMoveCommand
                 || command instanceof SetClusterVersionCommand
-                || command instanceof PlanGroupsCommand) {
+                || command instanceof SplitCommand) {
             moved("group " + group.number + ": " + command);
         }
     }

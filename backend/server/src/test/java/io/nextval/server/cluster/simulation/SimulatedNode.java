@@ -163,8 +163,7 @@ final class SimulatedNode {
         private final long startNanos = cluster.time.nanos();
         private final Controller controller =
                 new Controller(
-                        new Settings(
-                                peer, cluster.replaceVoterNanos, 3 * SECONDS, cluster.regroups),
+                        new Settings(peer, cluster.replaceVoterNanos, 30 * SECONDS, true),
                         Heartbeat.starting(version, HEAP_BYTES),
                         this,
                         this);
@@ -247,6 +246,7 @@ final class SimulatedNode {
                     slowDisk || diskHangs,
                     diskHangs,
                     nanos() - startNanos >= WARM_UP,
+                    cluster.demand.processors(SimulatedNode.this),
                     replicas.size(),
                     seen);
         }

@@ -109,7 +109,11 @@ final class SimulatedReplica implements GroupLog {
                 term,
                 term > 0 && (leading || !node.lags),
                 following,
-                group.commands,
+                new Observation.Counts(
+                        group.commands,
+                        (long) group.entries,
+                        slot -> cluster.demand.counted(group.number, slot)),
+                cluster.demand.fill(group.number),
                 state());
     }
 

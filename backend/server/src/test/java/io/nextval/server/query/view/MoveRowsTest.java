@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 @Timeout(30)
@@ -40,7 +41,8 @@ class MoveRowsTest {
                         List.of(DONE, new MoveInfo(6, SECOND, 4, 0, "no room")),
                         1,
                         false,
-                        "");
+                        "",
+                        Map.of());
 
         assertThat(texts(MoveRows.moves(progress)))
                 .containsExactly(
@@ -55,7 +57,8 @@ class MoveRowsTest {
     @Test
     void countsACommittedMoveAsFinishedOnlyAfterItsTask() {
         TaskInfo finishing = new TaskInfo(5, FIRST, 0, List.of(), true, true);
-        MoveProgress progress = new MoveProgress(MAP, 2, finishing, List.of(DONE), 1, true, "east");
+        MoveProgress progress =
+                new MoveProgress(MAP, 2, finishing, List.of(DONE), 1, true, "east", Map.of());
 
         assertThat(texts(MoveRows.moves(progress)).get(0)).contains("moving, 3");
         assertThat(texts(MoveRows.placement(progress))).containsExactly("[2, true, east, 1, 0]");
@@ -71,7 +74,8 @@ class MoveRowsTest {
     }
 
     private static @Nullable Object state(int group, int wanted) {
-        MoveProgress progress = new MoveProgress(MAP, wanted, null, List.of(), 0, false, "");
+        MoveProgress progress =
+                new MoveProgress(MAP, wanted, null, List.of(), 0, false, "", Map.of());
         return MoveRows.group(new GroupInfo(group, List.of("n1"), "n1"), progress)[
                 CatalogView.GROUPS.column("state")];
     }

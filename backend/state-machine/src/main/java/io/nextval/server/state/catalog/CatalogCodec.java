@@ -54,7 +54,7 @@ public final class CatalogCodec {
             NodesCodec.write(out, catalog.nodes());
         }
         if (version >= SnapshotFormat.WITH_TRANSFERS) {
-            PlacementCodec.write(out, catalog.placement());
+            PlacementCodec.write(out, version, catalog.placement());
         }
     }
 
@@ -69,7 +69,7 @@ public final class CatalogCodec {
             NodesCodec.read(in, catalog.nodes());
         }
         if (version >= SnapshotFormat.WITH_TRANSFERS) {
-            PlacementCodec.read(in, catalog.placement());
+            PlacementCodec.read(in, version, catalog.placement());
         }
     }
 

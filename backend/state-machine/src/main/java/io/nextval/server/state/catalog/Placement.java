@@ -15,9 +15,11 @@ import io.nextval.server.state.view.PlacementInfo;
 import io.nextval.wire.SlotRun;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -35,6 +37,7 @@ public final class Placement implements PlacementInfo {
     private volatile String leaderZone = "";
     private volatile Map<Integer, List<String>> firstVoters = Map.of();
     private volatile List<MoveInfo> moves = List.of();
+    private volatile Map<Integer, String> splits = Map.of();
     private volatile long transfers;
     private long wallMillis;
 
@@ -71,6 +74,11 @@ public final class Placement implements PlacementInfo {
     @Override
     public List<MoveInfo> moves() {
         return moves;
+    }
+
+    @Override
+    public Map<Integer, String> splits() {
+        return splits;
     }
 
     @Override
@@ -119,6 +127,23 @@ public final class Placement implements PlacementInfo {
         return Answers.DONE;
     }
 
+    public Answer split(int number, String reason) {
+        if (!fixed
+                && !slots.isEmpty()
+                && number == wanted + 1
+                && number <= StateLimits.GROUPS_MAX) {
+            wanted = number;
+            putSplit(number, reason);
+        }
+        return Answers.DONE;
+    }
+
+    void putSplit(int group, String reason) {
+        Map<Integer, String> all = new TreeMap<>(splits);
+        all.put(group, reason);
+        splits = Collections.unmodifiableMap(all);
+    }
+
     public Answer setGroups(int number, boolean isFixed, Caller caller) {
         if (!caller.unchecked()) {
             return AccessRefusals.deniedCluster();
@@ -127,6 +152,7 @@ public final class Placement implements PlacementInfo {
         }
         fixed = isFixed;
         wanted = number;
+        splits = Collections.unmodifiableMap(new TreeMap<>(splits).headMap(number, true));
         return Answers.DONE;
     }
 

@@ -2,10 +2,12 @@ package io.nextval.server.state.catalog;
 
 import io.nextval.server.command.AddGroupCommand;
 import io.nextval.server.command.CommandLimits;
+import io.nextval.server.command.SplitCommand;
 import io.nextval.server.command.Task;
 import io.nextval.server.command.TaskCodec;
 import io.nextval.server.state.Slots;
 import io.nextval.server.state.StateLimits;
+import io.nextval.server.state.snapshot.SnapshotFormat;
 import io.nextval.server.state.view.MoveInfo;
 import io.nextval.wire.codec.ByteReader;
 import io.nextval.wire.codec.ByteWriter;
@@ -16,7 +18,7 @@ final class PlacementCodec {
 
     private PlacementCodec() {}
 
-    static void write(ByteWriter out, Placement placement) {
+    static void write(ByteWriter out, int version, Placement placement) {
         out.writeUnsigned(placement.groups());
         out.writeUnsigned(placement.wantedGroups());
         out.writeBoolean(placement.fixed());
@@ -33,9 +35,19 @@ final class PlacementCodec {
             out.writeSigned(move.wallMillis());
             out.writeText(move.refusal());
         }
+        if (version >= SnapshotFormat.WITH_INVARIANTS) {
+            out.writeUnsigned(placement.splits().size());
+            placement
+                    .splits()
+                    .forEach(
+                            (group, reason) -> {
+                                out.writeUnsigned(group);
+                                out.writeText(reason);
+                            });
+        }
     }
 
-    static void read(ByteReader in, Placement placement) {
+    static void read(ByteReader in, int version, Placement placement) {
         int groups = in.readCount(Slots.COUNT, 1, "group count");
         in.require(groups >= placement.groups(), "slots of a group that does not exist,");
         placement.restore(
@@ -60,6 +72,20 @@ final class PlacementCodec {
                             in.readUpTo(Long.MAX_VALUE, "moved sequences"),
                             in.readSigned("time of a move"),
                             in.readText(REFUSAL_BYTES_MAX, "refusal of a move")));
+        }
+        if (version >= SnapshotFormat.WITH_INVARIANTS) {
+            readSplits(in, placement);
+        }
+    }
+
+    private static void readSplits(ByteReader in, Placement placement) {
+        int before = 0;
+        for (int left = in.readCount(StateLimits.GROUPS_MAX, 2, "split count"); left > 0; left--) {
+            int group = (int) in.readUpTo(StateLimits.GROUPS_MAX, "group of a split");
+            in.require(group > before, "a split out of order,");
+            placement.putSplit(
+                    group, in.readText(SplitCommand.REASON_BYTES_MAX, "reason of a split"));
+            before = group;
         }
     }
 }

@@ -3,6 +3,7 @@ package io.nextval.server.state.memory;
 import io.nextval.server.state.catalog.Catalog;
 import io.nextval.server.state.clients.ClientTable;
 import io.nextval.server.state.memory.MemoryUsage.Kind;
+import io.nextval.server.state.sequences.GroupLimit;
 import io.nextval.server.state.sequences.LargestSequences;
 import io.nextval.server.state.sequences.SequenceTable;
 import io.nextval.server.state.view.SequenceMemory;
@@ -22,6 +23,7 @@ public final class GroupMemory {
     private final ClientTable clients;
     private volatile MemoryBudget budget = MemoryBudget.NONE;
     private volatile long dataBytes;
+    private volatile GroupLimit.Use fullest = GroupLimit.Use.NONE;
 
     public GroupMemory(Catalog catalog, SequenceTable sequences, ClientTable clients) {
         this.catalog = catalog;
@@ -40,6 +42,12 @@ public final class GroupMemory {
     /** Called after each entry and after a snapshot is read. */
     public void publish() {
         dataBytes = sequences.dataBytes() + catalog.dataBytes();
+        fullest = GroupLimit.fullest(sequences);
+    }
+
+    /** The fixed limit to which the group was closest after the last entry. Thread-safe. */
+    public GroupLimit.Use fullest() {
+        return fullest;
     }
 
     /** Thread-safe. */

@@ -62,6 +62,13 @@ public final class SequenceTable {
     private final CounterAccess counterAccess = new CounterAccess(this);
     private final Transfers transfers = new Transfers(this);
     private final Damage damage = new Damage(this);
+
+    /**
+     * Not replicated, and read by other threads without synchronization: it only guides the
+     * planner.
+     */
+    private final int[] callsBySlot = new int[Slots.COUNT];
+
     private volatile boolean stamped;
 
     /** The number of sequences with an option that the first release does not know. */
@@ -215,7 +222,7 @@ public final class SequenceTable {
 
     /** As {@link #unavailable}, for draws, which continue during a GRANT or REVOKE. */
     @Nullable Answer unavailableToDraw(SequenceName name) {
-        if (!owned.get(Slots.of(name.schema(), name.name()))) {
+        if (!serves(Slots.of(name.schema(), name.name()))) {
             return Answers.MOVED;
         }
         return locks.stopDraws() && locks.covers(name) ? Answers.BUSY : null;
@@ -278,6 +285,17 @@ public final class SequenceTable {
         laterOptions += sequence.definition().hasLaterOption() ? 1 : 0;
         sequence.setStamp(byId.stamp());
         return byName.put(sequence.name(), sequence) == null && !byId.put(sequence.id(), sequence);
+    }
+
+    /** As {@link #owns}, for a draw or a settle, which it counts. */
+    boolean serves(int slot) {
+        callsBySlot[slot]++;
+        return owned.get(slot);
+    }
+
+    /** How many draws and settles this object has had for a slot; wraps around. Thread-safe. */
+    public int calls(int slot) {
+        return callsBySlot[slot];
     }
 
     boolean owns(int slot) {

@@ -3,6 +3,7 @@ package io.nextval.server.state.view;
 import io.nextval.wire.SlotRun;
 
 import java.util.List;
+import java.util.Map;
 
 /** The groups and the slot map of a catalog. A live view that follows the log. Thread-safe. */
 public interface PlacementInfo {
@@ -26,6 +27,9 @@ public interface PlacementInfo {
 
     /** The latest slot moves, the oldest first. */
     List<MoveInfo> moves();
+
+    /** Why the cluster gave slots to each group that it added by itself, ascending by group. */
+    Map<Integer, String> splits();
 
     /** How many slot moves and renames were ever committed. */
     long transfers();

@@ -1,0 +1,78 @@
+package io.nextval.server.cluster.control;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import io.nextval.server.cluster.health.ProcessorUse;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures this node's {@link ProcessorUse} while the cluster has load. In a container with a
+ * processor limit, the JVM reports the use of that limit. Not thread-safe.
+ */
+final class ProcessorMeter {
+    private static final long SAMPLE_NANOS = 2_000_000_000L;
+
+    /** With fewer commands in a sample, the node does not measure. */
+    private static final long COMMANDS_MIN = 500;
+
+    /** Parts of the names of the threads through which every call passes. */
+    private static final List<String> CALL_THREADS =
+            List.of("client-io", "peer-io", "StateMachineUpdater");
+
+    private Map<Long, Long> threadNanos = Map.of();
+    private long sampleNanos = System.nanoTime();
+    private long sampleCommands;
+    private ProcessorUse latest = ProcessorUse.IDLE;
+
+    /**
+     * @param commands how many this node has applied in all groups so far
+     */
+    ProcessorUse observe(long commands) {
+        long now = System.nanoTime();
+        if (now - sampleNanos >= SAMPLE_NANOS) {
+            latest =
+                    commands - sampleCommands < COMMANDS_MIN
+                            ? ProcessorUse.IDLE
+                            : new ProcessorUse(
+                                    percent(all()),
+                                    percent((double) busiestThreadNanos() / (now - sampleNanos)));
+            sampleNanos = now;
+            sampleCommands = commands;
+        }
+        return latest;
+    }
+
+    private static double all() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getCpuLoad()
+                : 0;
+    }
+
+    private long busiestThreadNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        Map<Long, Long> before = threadNanos;
+        threadNanos = new HashMap<>();
+        long busiest = 0;
+        for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
+            if (thread != null
+                    && threads.isThreadCpuTimeSupported()
+                    && CALL_THREADS.stream().anyMatch(thread.getThreadName()::contains)) {
+                long nanos = threads.getThreadCpuTime(thread.getThreadId());
+                threadNanos.put(thread.getThreadId(), nanos);
+                busiest =
+                        Math.max(busiest, nanos - before.getOrDefault(thread.getThreadId(), nanos));
+            }
+        }
+        return busiest;
+    }
+
+    private static int percent(double share) {
+        return (int) Math.max(0, Math.min(100, Math.round(100 * share)));
+    }
+}

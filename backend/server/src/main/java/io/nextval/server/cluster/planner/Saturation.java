@@ -1,0 +1,79 @@
+package io.nextval.server.cluster.planner;
+
+import io.nextval.server.cluster.health.ClusterHealth;
+import io.nextval.server.cluster.health.GroupHealth;
+import io.nextval.server.cluster.health.NodeHealth;
+import io.nextval.server.cluster.health.ProcessorUse;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * For how long each group has saturated its leader. Immutable.
+ *
+ * @param nanos by group: the time for which it has, less twice the time for which it has not
+ * @param layout the slot map and the leaders. A change of them starts the wait again, so each step
+ *     is measured before the next one
+ */
+public record Saturation(Map<Integer, Long> nanos, List<?> layout, long atNanos) {
+    static final Saturation NONE = new Saturation(Map.of(), List.of(), 0);
+
+    /** The use of its processors, or of one thread, at which a leader limits the throughput. */
+    private static final int SATURATED_PERCENT = 90;
+
+    /** A node whose processors are busier gains too little from leading another group. */
+    private static final int SPARE_PERCENT = 60;
+
+    /**
+     * Each group has its own log, and an entry costs all nodes the same whatever it carries. With
+     * fewer calls in an entry, dividing them between two logs costs more than a second leader
+     * gains. docs/benchmarks.md has the measurements.
+     */
+    private static final int CALLS_PER_ENTRY_MIN = 100;
+
+    /** The state after one more observation. */
+    Saturation observed(
+            CatalogSummary catalog, ClusterHealth health, long patienceNanos, long nowNanos) {
+        if (nanos.isEmpty() && health.groups().stream().noneMatch(group -> holds(group, health))) {
+            return NONE;
+        }
+        List<?> now =
+                List.of(
+                        catalog.slots(),
+                        health.groups().stream().map(GroupHealth::leader).toList());
+        long step = nowNanos - atNanos;
+        Map<Integer, Long> next = new HashMap<>();
+        for (GroupHealth group : health.groups()) {
+            Long before = now.equals(layout) ? nanos.get(group.number()) : null;
+            boolean holds = holds(group, health);
+            long sum = before == null ? (holds ? 0 : -1) : before + (holds ? step : -2 * step);
+            if (sum >= 0) {
+                next.put(group.number(), Math.min(sum, patienceNanos + patienceNanos / 4));
+            }
+        }
+        return new Saturation(next, now, nowNanos);
+    }
+
+    /** Whether a group has saturated its leader for so long. */
+    boolean lasted(int group, long patienceNanos) {
+        return nanos.getOrDefault(group, -1L) >= patienceNanos;
+    }
+
+    private static boolean holds(GroupHealth group, ClusterHealth health) {
+        return group.traffic().callsPerEntry() >= CALLS_PER_ENTRY_MIN
+                && health.node(group.leader()).responsive()
+                && percent(health.node(group.leader())) >= SATURATED_PERCENT;
+    }
+
+    /** How close a node is to the most calls that it can serve. */
+    static int percent(NodeHealth node) {
+        ProcessorUse use = node.heartbeat().processors();
+        return Math.max(use.all(), use.thread());
+    }
+
+    /** Whether a node could take over a part of a saturated leader's work. */
+    static boolean hasCapacity(NodeHealth node) {
+        return node.responsive() && !node.heartbeat().slowDisk() && percent(node) <= SPARE_PERCENT;
+    }
+}
