@@ -102,6 +102,7 @@
          is not in the central repository; EclipseLink 4, which shares its version of Jakarta Persistence
          with Hibernate 6.6; Vert.x 5.0, which works with the version of SCRAM above. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <bouncycastle.version>1.81</bouncycastle.version>
     <jazzer.version>0.30.0</jazzer.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <dbcp2.version>2.14.0</dbcp2.version>
@@ -372,6 +373,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>net.jqwik</groupId>

@@ -127,6 +127,18 @@ public @interface NextvalSequence {
     int startingMonth() default 1;
 
     /**
+     * The day of {@link #startingMonth()} on which the fiscal year begins. Used when the sequence
+     * is created or validated.
+     */
+    int startingDay() default 1;
+
+    /**
+     * Whether a counter refuses a date before its latest one. Used when the sequence is created or
+     * validated.
+     */
+    boolean datesInOrder() default false;
+
+    /**
      * The time zone in which the cluster determines today's date, such as {@code Asia/Kolkata}.
      * Used when the sequence is created or validated.
      */
@@ -141,6 +153,8 @@ public @interface NextvalSequence {
         /** A calendar month. */
         MONTH,
         /** A day. */
-        DAY
+        DAY,
+        /** A week of ISO 8601, from Monday to Sunday. */
+        WEEK
     }
 }

@@ -12,20 +12,20 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Reads a sequence's {@link SeriesOptions} from the cluster's catalog. */
 final class SeriesCatalog {
-    private static final String UNDEFINED_COLUMN = "42703";
 
     private SeriesCatalog() {}
 
     /** Returns null if the catalog does not show the sequence. */
     static @Nullable SeriesOptions read(Connection connection, SequenceName sequence)
             throws SQLException {
-        String sql =
-                "SELECT with_series, \"per\", starting_month, time_zone, \"format\" FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
+        String sql = "SELECT * FROM nextval.sequences WHERE \"schema\" = ? AND name = ?";
         try (PreparedStatement search = connection.prepareStatement(sql)) {
             for (String schema : schemas(connection, sequence)) {
                 search.setString(1, schema);
@@ -37,11 +37,6 @@ final class SeriesCatalog {
                 }
             }
             return null;
-        } catch (SQLException e) {
-            if (UNDEFINED_COLUMN.equals(e.getSQLState())) {
-                return SeriesOptions.NONE; // a release without series
-            }
-            throw e;
         }
     }
 
@@ -58,13 +53,23 @@ final class SeriesCatalog {
         }
     }
 
+    /** Older releases have fewer columns. */
     private static SeriesOptions options(ResultSet row) throws SQLException {
-        String per = row.getString(2);
+        Map<String, String> set = new HashMap<>();
+        for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+            Object value = row.getObject(column);
+            if (value != null) {
+                set.put(row.getMetaData().getColumnLabel(column), value.toString());
+            }
+        }
         return new SeriesOptions(
-                row.getBoolean(1),
-                per == null ? Period.NONE : Period.valueOf(per.toUpperCase(Locale.ROOT)),
-                Math.max(1, row.getInt(3)),
-                requireNonNullElse(row.getString(4), ""),
-                requireNonNullElse(row.getString(5), ""));
+                Boolean.parseBoolean(set.get("with_series")),
+                Period.valueOf(set.getOrDefault("per", "none").toUpperCase(Locale.ROOT)),
+                Integer.parseInt(set.getOrDefault("starting_month", "1")),
+                Integer.parseInt(set.getOrDefault("starting_day", "1")),
+                set.getOrDefault("time_zone", ""),
+                set.getOrDefault("format", ""),
+                set.getOrDefault("format_changes", ""),
+                Boolean.parseBoolean(set.get("dates_in_order")));
     }
 }

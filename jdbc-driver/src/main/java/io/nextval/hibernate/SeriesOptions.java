@@ -4,7 +4,9 @@ import io.nextval.hibernate.NextvalSequence.Period;
 
 import org.hibernate.MappingException;
 
+import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,12 +14,24 @@ import java.util.regex.Pattern;
 /**
  * The series, period, time zone and format of a sequence, as an annotation or the cluster's catalog
  * gives them. An empty text is an option that is not set.
+ *
+ * @param formatChanges the clauses FORMAT … FROM, which only the catalog has
  */
 record SeriesOptions(
-        boolean withSeries, Period per, int startingMonth, String timeZone, String format) {
-    static final SeriesOptions NONE = new SeriesOptions(false, Period.NONE, 1, "", "");
+        boolean withSeries,
+        Period per,
+        int startingMonth,
+        int startingDay,
+        String timeZone,
+        String format,
+        String formatChanges,
+        boolean datesInOrder) {
+    static final SeriesOptions NONE =
+            new SeriesOptions(false, Period.NONE, 1, 1, "", "", "", false);
 
-    private static final Pattern DATE_FIELD = Pattern.compile("\\{(YY|YYYY|EE|EEEE|MM|DD)}");
+    private static final Pattern DATE_FIELD =
+            Pattern.compile(
+                    "\\{(YY|YYYY|EE|EEEE|CY|CYYY|IY|IYYY|IW|MM|DD)}", Pattern.CASE_INSENSITIVE);
 
     static SeriesOptions of(NextvalSequence annotation, String where) {
         int month = annotation.startingMonth();
@@ -28,17 +42,31 @@ record SeriesOptions(
         if (month != 1 && annotation.per() != Period.YEAR) {
             throw new MappingException(where + ": startingMonth requires per = YEAR");
         }
+        int day = annotation.startingDay();
+        int lastDay = Month.of(month).minLength();
+        if (day < 1 || day > lastDay || (day != 1 && annotation.per() != Period.YEAR)) {
+            throw new MappingException(
+                    where
+                            + ": startingDay is "
+                            + day
+                            + ", but must be 1 to "
+                            + lastDay
+                            + ", and requires per = YEAR");
+        }
         return new SeriesOptions(
                 !annotation.series().isEmpty(),
                 annotation.per(),
                 month,
+                day,
                 annotation.timeZone(),
-                annotation.format());
+                annotation.format(),
+                "",
+                annotation.datesInOrder());
     }
 
     /** Whether each draw needs a date. */
     boolean isDated() {
-        return per != Period.NONE || DATE_FIELD.matcher(format).find();
+        return per != Period.NONE || datesInOrder || DATE_FIELD.matcher(format).find();
     }
 
     /** Whether the values come from counters, so that the sequence's own last value is unused. */
@@ -49,8 +77,11 @@ record SeriesOptions(
     /** The first day of a date's period. Requires a period. */
     LocalDate periodStart(LocalDate date) {
         return switch (per) {
-            case YEAR ->
-                    date.minusMonths(startingMonth - 1).withDayOfYear(1).withMonth(startingMonth);
+            case YEAR -> {
+                LocalDate start = LocalDate.of(date.getYear(), startingMonth, startingDay);
+                yield date.isBefore(start) ? start.minusYears(1) : start;
+            }
+            case WEEK -> date.with(DayOfWeek.MONDAY);
             case MONTH -> date.withDayOfMonth(1);
             default -> date;
         };
@@ -61,7 +92,8 @@ record SeriesOptions(
         return (withSeries ? " WITH SERIES" : "")
                 + (per == Period.NONE ? "" : " " + perClause())
                 + (timeZone.isEmpty() ? "" : " " + timeZoneClause())
-                + (format.isEmpty() ? "" : " " + formatClause());
+                + (format.isEmpty() ? "" : " " + formatClause())
+                + (datesInOrder ? " " + orderClause() : "");
     }
 
     /** Returns these options, with the other's in place of those that are not set. */
@@ -71,8 +103,11 @@ record SeriesOptions(
                 withSeries,
                 period.per,
                 period.startingMonth,
+                period.startingDay,
                 timeZone.isEmpty() ? other.timeZone : timeZone,
-                format.isEmpty() ? other.format : format);
+                format.isEmpty() ? other.format : format,
+                other.formatChanges,
+                datesInOrder || other.datesInOrder);
     }
 
     /** Describes each option that is set here and is different in {@code actual}. */
@@ -82,7 +117,10 @@ record SeriesOptions(
         compare(expected.seriesClause(), actual.seriesClause(), found);
         compare(expected.perClause(), actual.perClause(), found);
         compare(expected.timeZoneClause(), actual.timeZoneClause(), found);
-        compare(expected.formatClause(), actual.formatClause(), found);
+        if (!actual.formatChanges.contains(expected.formatClause() + " FROM '")) {
+            compare(expected.formatClause(), actual.formatClause(), found);
+        }
+        compare(expected.orderClause(), actual.orderClause(), found);
         return found;
     }
 
@@ -99,7 +137,16 @@ record SeriesOptions(
     private String perClause() {
         return per == Period.NONE
                 ? "no period"
-                : "PER " + per + (startingMonth == 1 ? "" : " STARTING MONTH " + startingMonth);
+                : "PER "
+                        + per
+                        + (startingMonth == 1 && startingDay == 1
+                                ? ""
+                                : " STARTING MONTH " + startingMonth)
+                        + (startingDay == 1 ? "" : " DAY " + startingDay);
+    }
+
+    private String orderClause() {
+        return datesInOrder ? "WITH DATES IN ORDER" : "dates in any order";
     }
 
     private String timeZoneClause() {

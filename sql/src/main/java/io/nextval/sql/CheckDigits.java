@@ -5,7 +5,60 @@ final class CheckDigits {
     /** Letters and digits in a creditor reference of ISO 11649. */
     static final int REFERENCE_CHARS_MAX = 21;
 
+    /** Digits before the check digits of Belgium's structured reference. */
+    static final int BELGIAN_DIGITS = 10;
+
     private CheckDigits() {}
+
+    /** The GS1 check digit of the digits in a text, as in EAN, GTIN and SSCC. */
+    static String gs1(String text) {
+        String digits = digits(text);
+        int sum = 0;
+        for (int i = 0; i < digits.length(); i++) {
+            sum += (digits.charAt(digits.length() - 1 - i) - '0') * (i % 2 == 0 ? 3 : 1);
+        }
+        return Integer.toString((10 - sum % 10) % 10);
+    }
+
+    /** The two digits that end Belgium's structured reference: the remainder by 97, or 97 for 0. */
+    static String belgian(String text) {
+        String digits = digits(text);
+        if (digits.length() != BELGIAN_DIGITS) {
+            throw new CodeFormat.Violation(
+                    "{be97} needs exactly "
+                            + BELGIAN_DIGITS
+                            + " digits before it, but \""
+                            + text
+                            + "\" has "
+                            + digits.length());
+        }
+        long rest = Long.parseLong(digits) % 97;
+        return rest == 0 ? "97" : (rest < 10 ? "0" : "") + rest;
+    }
+
+    static boolean isDigit(int c) {
+        return c >= '0' && c <= '9';
+    }
+
+    static String digits(String text) {
+        StringBuilder digits = new StringBuilder();
+        text.chars().filter(CheckDigits::isDigit).forEach(c -> digits.append((char) c));
+        return digits.toString();
+    }
+
+    /**
+     * What remains of a text in a creditor reference: its ASCII letters and digits, in capitals.
+     */
+    static String asReference(String text) {
+        StringBuilder kept = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c <= 0x7F && Character.isLetterOrDigit(c)) {
+                kept.append(Character.toUpperCase(c));
+            }
+        }
+        return kept.toString();
+    }
 
     /** The Luhn digit of the digits in a text. */
     static String luhn(String text) {

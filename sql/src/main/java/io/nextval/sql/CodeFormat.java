@@ -1,8 +1,20 @@
 package io.nextval.sql;
 
+import static java.util.Objects.requireNonNull;
+
+import org.jspecify.annotations.Nullable;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.temporal.IsoFields;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -10,10 +22,7 @@ import java.util.regex.Pattern;
  * braces. The state machine calls it, so its results and messages are part of the replicated state.
  * Immutable.
  *
- * <p>{@link #check} ensures that two numbers never have the same text, within one series, or in any
- * series if the text shows it. Only the series and the number vary in length. A literal that is not
- * a digit separates them, so a text splits into its fields in one way only, and the fields identify
- * the counter. The exception is a year of two digits, which repeats after a century.
+ * <p>{@link FormatRules} ensures that two numbers never have the same text.
  */
 public final class CodeFormat {
     /** UTF-8 bytes of a format. */
@@ -22,6 +31,13 @@ public final class CodeFormat {
     /** The digits of the largest bigint. */
     private static final int WIDTH_MAX = 19;
 
+    /** Crockford's alphabet, which lacks I, L, O and U. */
+    static final String BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+    /** Formats by their hash. Every draw needs its format; threads may overwrite each other's. */
+    private static final @Nullable CodeFormat[] PARSED = new CodeFormat[256];
+
+    private static final Pattern SCRAMBLED = Pattern.compile("x:([0-9]{1,2})(:base32)?");
     private static final Pattern WIDTH = Pattern.compile("[0-9]{1,2}");
 
     /**
@@ -34,30 +50,97 @@ public final class CodeFormat {
     }
 
     enum Field {
-        LITERAL,
-        N,
-        SERIES,
-        YYYY,
-        YY,
-        EEEE,
-        EE,
-        MM,
-        DD,
-        LUHN,
-        MOD97,
-        RF
+        LITERAL(0),
+        N(0),
+        X(0),
+        X32(0),
+        SERIES(0),
+        YYYY(4),
+        YY(2),
+        EEEE(4),
+        EE(2),
+        CYYY(4),
+        CY(2),
+        IYYY(4),
+        IY(2),
+        IW(2),
+        MM(2),
+        DD(2),
+        LUHN(1),
+        GS1(1),
+        MOD97(2),
+        BE97(2),
+        RF(2);
+
+        /** How many digits it always prints; 0 if that varies. */
+        final int digits;
+
+        Field(int digits) {
+            this.digits = digits;
+        }
+
+        boolean isNumber() {
+            return this == N || this == X || this == X32;
+        }
+
+        /** The field with all digits of the same part of a date; null if it shows no date. */
+        @Nullable Field datePart() {
+            return switch (this) {
+                case YYYY, YY -> YYYY;
+                case EEEE, EE -> EEEE;
+                case CYYY, CY -> CYYY;
+                case IYYY, IY -> IYYY;
+                case IW, MM, DD -> this;
+                default -> null;
+            };
+        }
+
+        /** What a date field prints. */
+        int of(Numbering numbering, LocalDate date) {
+            int whole =
+                    switch (requireNonNull(datePart())) {
+                        case YYYY -> numbering.fiscalYear(date);
+                        case EEEE -> numbering.fiscalYear(date) + (numbering.isFiscal() ? 1 : 0);
+                        case CYYY -> date.getYear();
+                        case IYYY -> date.get(IsoFields.WEEK_BASED_YEAR);
+                        case IW -> date.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
+                        case MM -> date.getMonthValue();
+                        default -> date.getDayOfMonth();
+                    };
+            return digits == 2 ? whole % 100 : whole;
+        }
     }
 
     /**
      * @param text of a literal
      * @param width of the number
      */
-    record Part(Field field, String text, int width) {}
+    record Part(Field field, String text, int width) {
+        int radix() {
+            return field == Field.X32 ? BASE32.length() : 10;
+        }
 
+        /** The largest number that fits into the width. */
+        long largest() {
+            return width == WIDTH_MAX ? Long.MAX_VALUE : Ff1.power(radix(), width) - 1;
+        }
+    }
+
+    private final String source;
     private final List<Part> parts;
+    private final Set<Field> fields = EnumSet.noneOf(Field.class);
+    private final Set<Field> dateParts;
+    private final boolean needsFixedWidth;
 
-    private CodeFormat(List<Part> parts) {
+    private CodeFormat(String source, List<Part> parts) {
+        this.source = source;
         this.parts = parts;
+        parts.forEach(part -> fields.add(part.field()));
+        dateParts = dateParts(parts);
+        needsFixedWidth =
+                has(Field.SERIES)
+                        && numberIndex() >= 0
+                        && !separates(has(Field.BE97) ? c -> false : c -> !CheckDigits.isDigit(c));
     }
 
     /**
@@ -66,6 +149,16 @@ public final class CodeFormat {
      * @throws Violation for an unknown field or an unmatched brace
      */
     public static CodeFormat of(String format) {
+        int slot = format.hashCode() & (PARSED.length - 1);
+        CodeFormat known = PARSED[slot];
+        if (known == null || !known.source.equals(format)) {
+            known = parse(format);
+            PARSED[slot] = known;
+        }
+        return known;
+    }
+
+    private static CodeFormat parse(String format) {
         List<Part> parts = new ArrayList<>();
         StringBuilder literal = new StringBuilder();
         int at = 0;
@@ -98,7 +191,7 @@ public final class CodeFormat {
             }
         }
         endLiteral(literal, parts);
-        return new CodeFormat(parts);
+        return new CodeFormat(format, parts);
     }
 
     private static void endLiteral(StringBuilder literal, List<Part> parts) {
@@ -122,6 +215,8 @@ public final class CodeFormat {
                                 + ", as in {N:6}");
             }
             return new Part(Field.N, "", width);
+        } else if (name.equals("x") || name.startsWith("x:")) {
+            return scrambled(name, written);
         }
         Field field =
                 switch (name) {
@@ -131,49 +226,113 @@ public final class CodeFormat {
                     case "yy" -> Field.YY;
                     case "eeee" -> Field.EEEE;
                     case "ee" -> Field.EE;
+                    case "cyyy" -> Field.CYYY;
+                    case "cy" -> Field.CY;
+                    case "iyyy" -> Field.IYYY;
+                    case "iy" -> Field.IY;
+                    case "iw" -> Field.IW;
                     case "mm" -> Field.MM;
                     case "dd" -> Field.DD;
                     case "luhn" -> Field.LUHN;
                     case "mod97" -> Field.MOD97;
+                    case "gs1" -> Field.GS1;
+                    case "be97" -> Field.BE97;
                     case "rf" -> Field.RF;
                     default ->
                             throw new Violation(
                                     "FORMAT has the unknown field {"
                                             + written
-                                            + "}: the fields are {N:width}, {series}, {YYYY}, {YY}, {EEEE},"
-                                            + " {EE}, {MM}, {DD}, {luhn}, {mod97} and {rf}");
+                                            + "}: the fields are {N:width}, {X:width}, {series}, {YYYY}, {YY},"
+                                            + " {EEEE}, {EE}, {CYYY}, {CY}, {IYYY}, {IY}, {IW}, {MM}, {DD},"
+                                            + " {luhn}, {gs1}, {mod97}, {be97} and {rf}");
                 };
         return new Part(field, "", 1);
+    }
+
+    /** NIST requires a domain of a million, and the largest number must be a bigint. */
+    private static Part scrambled(String name, String written) {
+        Matcher field = SCRAMBLED.matcher(name);
+        int width = field.matches() ? Integer.parseInt(field.group(1)) : 0;
+        boolean base32 = name.endsWith(":base32");
+        if (width < (base32 ? 4 : 6) || width > (base32 ? 12 : 18)) {
+            throw new Violation(
+                    "FORMAT field {"
+                            + written
+                            + "} needs room for a million numbers: write {X:6} to {X:18}, or {X:4:base32} to {X:12:base32}");
+        }
+        return new Part(base32 ? Field.X32 : Field.X, "", width);
     }
 
     List<Part> parts() {
         return parts;
     }
 
-    /** Whether the text depends on a date. */
-    boolean hasDate() {
-        return variesWithin(Numbering.Per.NONE);
+    /** The {@linkplain Field#datePart parts of a date} that it shows. */
+    Set<Field> dateParts() {
+        return dateParts;
+    }
+
+    static Set<Field> dateParts(List<Part> parts) {
+        Set<Field> shown = EnumSet.noneOf(Field.class);
+        parts.stream()
+                .map(part -> part.field().datePart())
+                .filter(Objects::nonNull)
+                .forEach(shown::add);
+        return shown;
     }
 
     /** Whether two dates of one period can give different texts. */
-    boolean variesWithin(Numbering.Per per) {
-        return switch (per) {
-            case NONE -> hasYear() || has(Field.MM) || has(Field.DD);
-            case YEAR -> has(Field.MM) || has(Field.DD);
-            case MONTH -> has(Field.DD);
-            case DAY -> false;
+    boolean variesWithin(Numbering numbering) {
+        return dateParts.stream().anyMatch(part -> !isConstant(part, numbering));
+    }
+
+    private static boolean isConstant(Field datePart, Numbering numbering) {
+        boolean isoWeek = datePart == Field.IYYY || datePart == Field.IW;
+        return switch (numbering.per()) {
+            case NONE -> false;
+            case YEAR ->
+                    datePart == Field.YYYY
+                            || datePart == Field.EEEE
+                            || (datePart == Field.CYYY && !numbering.isFiscal());
+            case MONTH -> !isoWeek && datePart != Field.DD;
+            case WEEK -> isoWeek;
+            case DAY -> true;
         };
     }
 
-    private boolean hasYear() {
-        return has(Field.YYYY) || has(Field.YY) || has(Field.EEEE) || has(Field.EE);
+    boolean has(Field field) {
+        return fields.contains(field);
     }
 
-    private boolean has(Field field) {
-        return indexOf(field) >= 0;
+    boolean scrambles() {
+        return has(Field.X) || has(Field.X32);
     }
 
-    private int indexOf(Field field) {
+    /** Whether it has a field that release 0.2.0 does not know. */
+    boolean hasLaterField() {
+        return scrambles()
+                || has(Field.GS1)
+                || has(Field.BE97)
+                || dateParts.contains(Field.CYYY)
+                || dateParts.contains(Field.IYYY)
+                || has(Field.IW);
+    }
+
+    /** Whether only the width of the number shows where the series ends. */
+    boolean needsFixedWidth() {
+        return needsFixedWidth;
+    }
+
+    /** Whether a literal character between the series and the number passes a test. */
+    boolean separates(IntPredicate test) {
+        int series = indexOf(Field.SERIES);
+        int number = numberIndex();
+        return parts.subList(Math.min(series, number), Math.max(series, number)).stream()
+                .anyMatch(part -> part.text().chars().anyMatch(test));
+    }
+
+    /** The index of the first such part; -1 if there is none. */
+    int indexOf(Field field) {
         for (int i = 0; i < parts.size(); i++) {
             if (parts.get(i).field() == field) {
                 return i;
@@ -182,72 +341,27 @@ public final class CodeFormat {
         return -1;
     }
 
-    private long count(Field field) {
-        return parts.stream().filter(part -> part.field() == field).count();
+    int numberIndex() {
+        return Math.max(indexOf(Field.N), Math.max(indexOf(Field.X), indexOf(Field.X32)));
     }
 
-    /**
-     * Checks the format against the other options of its sequence.
-     *
-     * @throws Violation with the first rule that it breaks
-     */
-    void check(Numbering numbering) {
-        require(count(Field.N) == 1, "needs exactly one field for the number, such as {N:6}");
-        String per = "must identify the period of PER " + numbering.per() + ": add ";
-        require(numbering.per() == Numbering.Per.NONE || hasYear(), per + "a year, such as {YYYY}");
-        boolean daily = numbering.per() == Numbering.Per.DAY;
-        require(!(daily || numbering.per() == Numbering.Per.MONTH) || has(Field.MM), per + "{MM}");
-        require(!daily || has(Field.DD), per + "{DD}");
-        if (has(Field.SERIES)) {
-            checkSeries(numbering);
-        }
-        checkCheckDigits();
-        try {
-            String unused = text(numbering, "", Days.MIN, 0);
-        } catch (Violation e) {
-            throw new Violation("FORMAT cannot print any number: " + e.getMessage());
-        }
+    /** The part that prints the number; the format must have one. */
+    Part number() {
+        return parts.get(numberIndex());
     }
 
-    private void checkSeries(Numbering numbering) {
-        require(numbering.series(), "has {series}, which requires WITH SERIES");
-        require(count(Field.SERIES) == 1, "has {series} more than once");
-        int series = indexOf(Field.SERIES);
-        int number = indexOf(Field.N);
-        require(
-                parts.subList(Math.min(series, number), Math.max(series, number)).stream()
-                        .anyMatch(part -> part.text().chars().anyMatch(c -> c < '0' || c > '9')),
-                "needs a character other than a digit between {series} and {N}, such as a hyphen");
-    }
-
-    private void checkCheckDigits() {
-        int number = indexOf(Field.N);
-        require(!has(Field.LUHN) || indexOf(Field.LUHN) > number, "must have {luhn} after {N}");
-        require(!has(Field.MOD97) || indexOf(Field.MOD97) > number, "must have {mod97} after {N}");
-        int rf = indexOf(Field.RF);
-        if (rf >= 0) {
-            require(
-                    rf > 0
-                            && rf < number
-                            && count(Field.RF) == 1
-                            && parts.get(rf - 1).text().endsWith("RF"),
-                    "must have {rf} once, directly after the letters RF and before {N}");
-            require(
-                    !has(Field.LUHN) && !has(Field.MOD97),
-                    "cannot combine {rf} with {luhn} or {mod97}");
-        }
-    }
-
-    private static void require(boolean holds, String rule) {
-        if (!holds) {
-            throw new Violation("FORMAT " + rule);
-        }
+    /** Whether {@link #text} can fail for some series or number. */
+    boolean mayRefuse() {
+        return needsFixedWidth || has(Field.MOD97) || has(Field.BE97) || has(Field.RF);
     }
 
     String text(Numbering numbering, String series, int day, long number) {
+        if (has(Field.BE97)
+                && has(Field.SERIES)
+                && !series.chars().allMatch(CheckDigits::isDigit)) {
+            throw new Violation("{be97} needs a series of digits, not \"" + series + '"');
+        }
         LocalDate date = Days.date(day);
-        int firstYear = numbering.fiscalYear(date);
-        int lastYear = firstYear + (numbering.startMonth() == 1 ? 0 : 1);
         StringBuilder text = new StringBuilder();
         int rf = -1;
         for (Part part : parts) {
@@ -255,20 +369,63 @@ public final class CodeFormat {
             text.append(
                     switch (part.field()) {
                         case LITERAL, RF -> part.text();
-                        case N -> padded(number, part.width());
+                        case N ->
+                                padded(
+                                        needsFixedWidth ? fitting(number, part) : number,
+                                        part.width());
+                        case X ->
+                                padded(
+                                        permutation(numbering, series, day)
+                                                .encrypt(fitting(number, part)),
+                                        part.width());
+                        case X32 ->
+                                base32(
+                                        permutation(numbering, series, day)
+                                                .encrypt(fitting(number, part)),
+                                        part.width());
                         case SERIES -> series;
-                        case YYYY -> padded(firstYear, 4);
-                        case YY -> padded(firstYear % 100, 2);
-                        case EEEE -> padded(lastYear, 4);
-                        case EE -> padded(lastYear % 100, 2);
-                        case MM -> padded(date.getMonthValue(), 2);
-                        case DD -> padded(date.getDayOfMonth(), 2);
                         case LUHN -> CheckDigits.luhn(text.toString());
+                        case GS1 -> CheckDigits.gs1(text.toString());
                         case MOD97 -> CheckDigits.mod97(text.toString());
+                        case BE97 -> CheckDigits.belgian(text.toString());
+                        default -> padded(part.field().of(numbering, date), part.field().digits);
                     });
         }
         if (rf >= 0) {
             text.insert(rf, CheckDigits.rf(text.substring(rf)));
+        }
+        return text.toString();
+    }
+
+    /** MAXVALUE follows the latest format, so an earlier one may be narrower. */
+    private static long fitting(long number, Part part) {
+        if (number < 0 || number > part.largest()) {
+            throw new Violation("the format of its period ends at " + part.largest());
+        }
+        return number;
+    }
+
+    /**
+     * The permutation of one counter. Its tweak is the first day of the period in four bytes, see
+     * {@link Days}, followed by the series in UTF-8.
+     */
+    Ff1 permutation(Numbering numbering, String series, int day) {
+        if (numbering.secret().isNone()) {
+            throw new Violation("{X} needs the sequence's secret");
+        }
+        byte[] name = series.getBytes(StandardCharsets.UTF_8);
+        byte[] tweak =
+                ByteBuffer.allocate(Integer.BYTES + name.length)
+                        .putInt(numbering.periodStart(day))
+                        .put(name)
+                        .array();
+        return new Ff1(numbering.secret(), number().radix(), number().width(), tweak);
+    }
+
+    private static String base32(long value, int width) {
+        StringBuilder text = new StringBuilder();
+        for (int i = width - 1; i >= 0; i--) {
+            text.append(BASE32.charAt((int) (value >>> (5 * i)) & 31));
         }
         return text.toString();
     }

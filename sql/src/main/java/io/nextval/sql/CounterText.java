@@ -28,7 +28,13 @@ final class CounterText {
         StringJoiner arguments = new StringJoiner(", ", call.function().word() + '(', ")");
         arguments.add(ExpressionText.sequence(call.sequence()));
         call.values().forEach(value -> arguments.add(ExpressionText.of(value)));
-        call.named().forEach(argument -> arguments.add(of(argument)));
+        call.named()
+                .forEach(
+                        argument ->
+                                arguments.add(
+                                        argument.name() == NamedArgument.Name.CODE
+                                                ? ExpressionText.of(argument.value())
+                                                : of(argument)));
         Expression around = call.around();
         boolean plain =
                 call.label()

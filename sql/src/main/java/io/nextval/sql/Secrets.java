@@ -1,12 +1,26 @@
 package io.nextval.sql;
 
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Keeps passwords out of messages: what stands behind PASSWORD in a text is never quoted. */
-final class Secrets {
+/** Keeps passwords and the secrets of sequences out of messages and logs. */
+public final class Secrets {
     private static final String NEAR = " at or near ";
 
     private Secrets() {}
+
+    /** The word SECRET in CREATE or ALTER SEQUENCE, or a misspelling of it before a long key. */
+    private static final Pattern SECRET = Pattern.compile("(?i)\\bsecret\\b|[0-9a-f]{32}");
+
+    /** Where the secret of a sequence may begin in a statement; -1 if it has none. */
+    public static int indexOfSequenceSecret(String sql) {
+        int sequence = sql.toLowerCase(Locale.ROOT).indexOf("sequence");
+        Matcher secret = SECRET.matcher(sql);
+        return sequence >= 0 && sequence < sql.length() && secret.find(sequence)
+                ? secret.start()
+                : -1;
+    }
 
     /** Returns the error of a text, without quotations of it if they may be of a password. */
     static SqlException withoutThem(SqlException e, String sql) {
@@ -16,11 +30,15 @@ final class Secrets {
         }
         String text = sql.toLowerCase(Locale.ROOT);
         int password = text.indexOf("password");
-        if (password < 0 || (e.position() > 0 && e.position() <= password + 1)) {
-            return e;
-        }
-        String before = text.substring(0, password);
-        if (!before.contains("user") && !before.contains("role")) {
+        String before = text.substring(0, Math.max(0, password));
+        boolean ofUser = before.contains("user") || before.contains("role");
+        int hidden =
+                ofUser
+                        ? password
+                        : e.sqlState().equals(SqlState.SYNTAX_ERROR)
+                                ? indexOfSequenceSecret(sql)
+                                : -1;
+        if (hidden < 0 || (e.position() > 0 && e.position() <= hidden + (ofUser ? 1 : -1))) {
             return e;
         }
         String message = quotation < 0 ? e.getMessage() : e.getMessage().substring(0, quotation);
@@ -29,7 +47,8 @@ final class Secrets {
                 message.endsWith(NEAR)
                         ? message.substring(0, message.length() - NEAR.length())
                         : message.strip(),
-                "The statement is not shown because it may contain a password.",
+                "The statement is not shown because it may contain a "
+                        + (ofUser ? "password." : "secret."),
                 e.hint(),
                 e.position());
     }

@@ -123,7 +123,8 @@ public record SequenceOptions(
             throw invalid("INCREMENT must not be zero");
         }
         boolean ascending = step > 0;
-        long max = said(maxValue, ascending ? type.max() : -1);
+        Numbering numbered = numbering.applyTo(Numbering.NONE);
+        long max = said(maxValue, ascending ? Math.min(type.max(), numbered.largestNumber()) : -1);
         checkType("MAXVALUE", max, type);
         long min = said(minValue, ascending ? 1 : type.min());
         checkType("MINVALUE", min, type);
@@ -157,7 +158,7 @@ public record SequenceOptions(
                                 ? SequenceDefinition.KEEP_KEYS_SECONDS
                                 : keepKeysSeconds,
                         accounts != null && accounts,
-                        numbering.applyTo(Numbering.NONE),
+                        numbered,
                         loading != null && loading);
         if (definition.accounts() && !strict) {
             throw invalid(SequenceDefinition.ACCOUNTS_WITH_CACHE);
@@ -223,6 +224,28 @@ public record SequenceOptions(
                 accounts,
                 numbering,
                 said);
+    }
+
+    /** The same options with another SECRET, and another spare one. */
+    public SequenceOptions withSecrets(Secret given, Secret spare) {
+        return new SequenceOptions(
+                dataType,
+                start,
+                increment,
+                minValue,
+                maxValue,
+                cycle,
+                cache,
+                ordered,
+                keepKeysSeconds,
+                accounts,
+                numbering.withSecrets(given, spare),
+                loading);
+    }
+
+    /** The same options without their secrets, for text that others may read. */
+    public SequenceOptions withoutSecrets() {
+        return withSecrets(Secret.NONE, Secret.NONE);
     }
 
     /** The same options with another START. */

@@ -126,6 +126,10 @@ final class CodeFormatTest {
             strings = {
                 "CREATE SEQUENCE s WITH SERIES PER YEAR STARTING MONTH 4 TIME ZONE 'Asia/Kolkata' FORMAT 'it''s {YY}/{N:6}'",
                 "ALTER SEQUENCE s WITHOUT SERIES NO PERIOD NO TIME ZONE NO FORMAT",
+                "CREATE SEQUENCE s PER YEAR STARTING MONTH 1 DAY 6 FORMAT '{YY}{N}' FORMAT 'X{YY}{X:8}' FROM '2027-01-06' WITH DATES IN ORDER SECRET '000102030405060708090a0b0c0d0e0f'",
+                "ALTER SEQUENCE s PER WEEK WITHOUT DATES IN ORDER",
+                "SELECT number_of('s', ?, series => 'a')",
+                "SELECT secret_of(?)",
                 "ALTER SEQUENCE s CLOSE BEFORE '2026-04-01'",
                 "ALTER SEQUENCE s NEW COUNTERS SKIP 1000",
                 "ALTER SEQUENCE s QUOTA COUNTERS DEFAULT",

@@ -48,12 +48,12 @@ final class CodeReadingTest {
         String code = numbering.code(series, day, number);
         CodeReading reading =
                 requireNonNull(
-                        CodeReading.of(numbering, numbering.printsSeries() ? "" : series, code),
+                        CodeReading.nearest(
+                                numbering, numbering.printsSeries() ? "" : series, code, day),
                         code);
         assertThat(reading.series()).isEqualTo(series);
         assertThat(reading.number()).isEqualTo(number);
-        assertThat(numbering.periodStart(reading.dayNearest(day)))
-                .isEqualTo(numbering.periodStart(day));
+        assertThat(numbering.periodStart(reading.day())).isEqualTo(numbering.periodStart(day));
     }
 
     @Property(tries = 10_000, seed = SEED)
@@ -67,18 +67,11 @@ final class CodeReadingTest {
         int at = position % whole.length();
         String code = whole.substring(0, at) + insertion + whole.substring(replaces ? at + 1 : at);
         CodeReading reading =
-                CodeReading.of(numbering, numbering.printsSeries() ? "" : "acme", code);
+                CodeReading.nearest(
+                        numbering, numbering.printsSeries() ? "" : "acme", code, FIRST_DAY);
         if (reading != null) {
-            assertThat(reading.days())
-                    .isNotEmpty()
-                    .allSatisfy(
-                            day ->
-                                    assertThat(
-                                                    numbering.code(
-                                                            reading.series(),
-                                                            day,
-                                                            reading.number()))
-                                            .isEqualTo(code));
+            assertThat(numbering.code(reading.series(), reading.day(), reading.number()))
+                    .isEqualTo(code);
         }
     }
 

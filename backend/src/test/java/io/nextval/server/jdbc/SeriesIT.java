@@ -94,21 +94,29 @@ class SeriesIT {
     }
 
     /** A comment after a statement is its result. */
-    @Test
-    void theExamplesOfTheManualGiveTheirResults() throws IOException, SQLException {
-        String page = Files.readString(Path.of(System.getProperty("basedir"), "../docs/series.md"));
+    @ParameterizedTest
+    @CsvSource({"series, 10", "scrambled, 4", "countries, 19"})
+    void theExamplesOfTheManualGiveTheirResults(String name, int fewer)
+            throws IOException, SQLException {
+        String page =
+                Files.readString(Path.of(System.getProperty("basedir"), "../docs/" + name + ".md"));
         Matcher block = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL).matcher(page);
         int results = 0;
         while (block.find()) {
             Matcher statement = Pattern.compile("([^;]+);(?: +-- (.*))?").matcher(block.group(1));
             while (statement.find()) {
-                assertThat(run(statement.group(1)))
-                        .as(statement.group(1))
-                        .isEqualTo(Objects.requireNonNullElse(statement.group(2), ""));
+                String sql = statement.group(1);
+                String expected = Objects.requireNonNullElse(statement.group(2), "");
+                assertThat(
+                                expected.startsWith("fails")
+                                        ? "fails with " + error(sql).substring(0, 5)
+                                        : run(sql))
+                        .as(sql)
+                        .isEqualTo(expected);
                 results += statement.group(2) == null ? 0 : 1;
             }
         }
-        assertThat(results).isGreaterThan(10);
+        assertThat(results).isGreaterThan(fewer);
     }
 
     @Test

@@ -95,9 +95,9 @@ final class ArgumentReader {
         return reason;
     }
 
-    /** Takes a positional argument as the key, which then comes first. */
-    void addKey(SqlNode key) throws SqlException {
-        add(Name.KEY, key, false);
+    /** Takes a positional argument as a named one, which then comes first. */
+    void addFirst(Name name, SqlNode value) throws SqlException {
+        add(name, value, false);
         named.add(0, named.remove(named.size() - 1));
     }
 

@@ -48,7 +48,9 @@ final class CounterCallReader {
             throw Errors.error(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     function.word()
-                            + (function.returnsCode() ? "" : " with named arguments")
+                            + (function.returnsCode() || function.onlyReads()
+                                    ? ""
+                                    : " with named arguments")
                             + " must be the only sequence function of a SELECT with one column and no FROM",
                     "use a batch for many numbers",
                     position);
@@ -57,15 +59,22 @@ final class CounterCallReader {
         arguments.read(
                 found.call(),
                 function.word(),
-                function == CounterCall.Function.PEEKCODE || function == CounterCall.Function.SETVAL
-                        ? ArgumentReader.OF_COUNTER
-                        : ArgumentReader.OF_KEY);
+                switch (function) {
+                    case PEEKCODE, SETVAL -> ArgumentReader.OF_COUNTER;
+                    case NUMBER_OF, SECRET_OF -> List.of(NamedArgument.Name.SERIES);
+                    default -> ArgumentReader.OF_KEY;
+                });
         List<SqlNode> positional = arguments.positional();
         List<Expression> values = List.of();
         int expected = 1;
         if (function == CounterCall.Function.NUMBER_FOR && positional.size() == 2) {
-            arguments.addKey(positional.get(1));
+            arguments.addFirst(NamedArgument.Name.KEY, positional.get(1));
             expected = 2;
+        } else if (function == CounterCall.Function.NUMBER_OF) {
+            expected = 2;
+            if (positional.size() == expected) {
+                arguments.addFirst(NamedArgument.Name.CODE, positional.get(1));
+            }
         } else if (function == CounterCall.Function.SETVAL) {
             values = setvalValues(positional, position);
             expected = positional.size();
@@ -93,7 +102,9 @@ final class CounterCallReader {
     /** Reads the expression that contains the call; null if the query is more than that. */
     private @Nullable Expression around(SoleCall found) throws SqlException {
         SqlNode item = found.item();
-        if (item == null || !expressions.readsComputed()) {
+        if (item == null
+                || !expressions.readsComputed()
+                || found.hasAnother(CounterCallReader::isCounterCall)) {
             return null;
         }
         Expression result = new Expression.Column(0, found.function());
@@ -138,7 +149,10 @@ final class CounterCallReader {
 
     private static boolean isCounterCall(String name, SqlCall call) {
         CounterCall.Function function = CounterCall.Function.of(name);
-        return function != null && (function.returnsCode() || ArgumentReader.hasNamed(call));
+        return function != null
+                && (function.returnsCode()
+                        || function.onlyReads()
+                        || ArgumentReader.hasNamed(call));
     }
 
     private List<Expression> setvalValues(List<SqlNode> positional, int position)
@@ -160,6 +174,7 @@ final class CounterCallReader {
         String more =
                 switch (function) {
                     case NUMBER_FOR -> " and a key";
+                    case NUMBER_OF -> " and a text";
                     case SETVAL -> ", an integer and an optional boolean";
                     default -> "";
                 };

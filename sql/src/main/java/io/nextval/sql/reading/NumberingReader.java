@@ -1,16 +1,24 @@
 package io.nextval.sql.reading;
 
 import io.nextval.sql.CodeFormat;
+import io.nextval.sql.Days;
 import io.nextval.sql.Errors;
+import io.nextval.sql.Identifier;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.Secret;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Month;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** Reads the options of a sequence that set its series, periods and format. */
 final class NumberingReader {
@@ -24,13 +32,27 @@ final class NumberingReader {
     private int startMonth = 1;
     private @Nullable String zone;
     private @Nullable String format;
+    private int startDay = 1;
+    private final NavigableMap<Integer, Numbering.Change> changes = new TreeMap<>();
+    private @Nullable Secret secret;
+    private @Nullable Boolean datesInOrder;
 
     NumberingReader(Tokens tokens) {
         this.tokens = tokens;
     }
 
     NumberingOptions options() {
-        return new NumberingOptions(series, per, startMonth, zone, format);
+        return new NumberingOptions(
+                series,
+                per,
+                startMonth,
+                startDay,
+                zone,
+                format,
+                List.copyOf(changes.values()),
+                Objects.requireNonNullElse(secret, Secret.NONE),
+                Secret.NONE,
+                datesInOrder);
     }
 
     /** Reads one option if it is next. */
@@ -39,6 +61,14 @@ final class NumberingReader {
         boolean with = tokens.accept("WITH", "SERIES");
         if (with || tokens.accept("WITHOUT", "SERIES")) {
             series = once(series, with, position);
+        } else if (tokens.isNext("WITH", "DATES") || tokens.isNext("WITHOUT", "DATES")) {
+            datesInOrder =
+                    once(datesInOrder, tokens.expect("WITH", "WITHOUT").equals("WITH"), position);
+            tokens.expect("DATES");
+            tokens.expect("IN");
+            tokens.expect("ORDER");
+        } else if (tokens.accept("SECRET")) {
+            secret = once(secret, secret(), position);
         } else if (tokens.accept("PER")) {
             per = once(per, period(), position);
         } else if (tokens.accept("NO", "PERIOD")) {
@@ -48,7 +78,7 @@ final class NumberingReader {
         } else if (tokens.accept("NO", "TIME", "ZONE")) {
             zone = once(zone, "", position);
         } else if (tokens.accept("FORMAT")) {
-            format = once(format, format(), position);
+            addFormat(position);
         } else if (tokens.accept("NO", "FORMAT")) {
             format = once(format, "", position);
         } else if (tokens.isNext("START", "MONTH")) {
@@ -71,7 +101,7 @@ final class NumberingReader {
     }
 
     private Numbering.Per period() throws SqlException {
-        Numbering.Per period = Numbering.Per.valueOf(tokens.expect("YEAR", "MONTH", "DAY"));
+        Numbering.Per period = Numbering.Per.valueOf(tokens.expect("YEAR", "MONTH", "WEEK", "DAY"));
         if (period == Numbering.Per.YEAR && tokens.accept("STARTING")) {
             tokens.expect("MONTH");
             int position = tokens.position();
@@ -81,8 +111,60 @@ final class NumberingReader {
                         "STARTING MONTH (" + month + ") must be between 1 and 12", "", position);
             }
             startMonth = (int) month;
+            if (tokens.accept("DAY")) {
+                startDay = startDay();
+            }
         }
         return period;
+    }
+
+    /** Every year must have the day. */
+    private int startDay() throws SqlException {
+        int position = tokens.position();
+        long day = tokens.bigint();
+        int last = Month.of(startMonth).minLength();
+        if (day < 1 || day > last) {
+            throw invalid(
+                    "DAY ("
+                            + day
+                            + ") of STARTING MONTH "
+                            + startMonth
+                            + " must be between 1 and "
+                            + last,
+                    "",
+                    position);
+        }
+        return (int) day;
+    }
+
+    private Secret secret() throws SqlException {
+        int position = tokens.position();
+        String hex = Identifier.fold(tokens.string());
+        if (!Secret.isValid(hex)) {
+            throw invalid(
+                    "SECRET must have 32, 48 or 64 hexadecimal digits",
+                    "generate one with openssl rand -hex 32, or omit SECRET so that the server does",
+                    position);
+        }
+        return new Secret(hex);
+    }
+
+    private void addFormat(int position) throws SqlException {
+        String text = format();
+        if (!tokens.accept("FROM")) {
+            format = once(format, text, position);
+            return;
+        }
+        var unused = tokens.accept("DATE");
+        int at = tokens.position();
+        int from = Days.parse(tokens.string(), "FROM", at);
+        changes.put(from, once(changes.get(from), new Numbering.Change(from, text), position));
+        if (changes.size() > Numbering.CHANGES_MAX) {
+            throw invalid(
+                    "a sequence can change its FORMAT at most " + Numbering.CHANGES_MAX + " times",
+                    "",
+                    position);
+        }
     }
 
     /** Offsets and abbreviations are refused: PostgreSQL and Java read them differently. */

@@ -46,6 +46,7 @@ final class OptionsReader {
         "PER",
         "TIME",
         "FORMAT",
+        "SECRET",
         "LOADING"
     };
     private static final String ACCOUNTS = "ACCOUNTS";
@@ -215,7 +216,7 @@ final class OptionsReader {
         boolean with = tokens.accept("WITH");
         if (with || tokens.accept("WITHOUT")) {
             once(Option.ACCOUNTS, position);
-            tokens.expect(ACCOUNTS, "SERIES");
+            tokens.expect(ACCOUNTS, "SERIES", "DATES");
             accounts = with;
             return;
         }
@@ -319,7 +320,10 @@ final class OptionsReader {
     }
 
     private AlterSequence.Restart restartValue() throws SqlException {
-        boolean plain = tokens.isNext("WITH", ACCOUNTS) || tokens.isNext("WITH", "SERIES");
+        boolean plain =
+                tokens.isNext("WITH", ACCOUNTS)
+                        || tokens.isNext("WITH", "SERIES")
+                        || tokens.isNext("WITH", "DATES");
         if (!plain && (tokens.accept("WITH") || tokens.acceptSymbol('='))) {
             return new AlterSequence.Restart(tokens.bigint());
         }

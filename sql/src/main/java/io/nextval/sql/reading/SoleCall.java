@@ -44,6 +44,15 @@ record SoleCall(SqlCall call, String function, @Nullable String alias, @Nullable
         return item == call;
     }
 
+    /** Whether the column has a second call that passes the test. */
+    boolean hasAnother(BiPredicate<String, SqlCall> test) {
+        Finder finder = new Finder((name, other) -> other != call && test.test(name, other));
+        if (item != null) {
+            item.accept(finder);
+        }
+        return finder.found != null;
+    }
+
     /** The label of the column. */
     String label() {
         return alias == null ? function : alias;

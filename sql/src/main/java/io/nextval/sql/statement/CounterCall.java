@@ -11,7 +11,8 @@ import java.util.Locale;
  *
  * @param label of its column
  * @param values of {@link Function#SETVAL}, the value and whether it counts as issued; else empty
- * @param named in the order of the text; the key of {@code number_for} is among them
+ * @param named in the order of the text; the key of {@code number_for} and the code of {@code
+ *     number_of} are among them
  * @param around the column, with an {@link Expression.Column} in the place of the call; null if the
  *     call is the whole column
  */
@@ -31,7 +32,9 @@ public record CounterCall(
         PEEKCODE("'name', series => 'acme', on_date => '2026-03-31'"),
         NEXTVAL("'name', series => 'acme', on_date => '2026-03-31'"),
         NUMBER_FOR("'name', 'key', series => 'acme', on_date => '2026-03-31'"),
-        SETVAL("'name', 42, series => 'acme', on_date => '2026-03-31'");
+        SETVAL("'name', 42, series => 'acme', on_date => '2026-03-31'"),
+        NUMBER_OF("'name', 'INV-2026-48291375', series => 'acme'"),
+        SECRET_OF("'name'");
 
         private final String example;
 
@@ -55,6 +58,11 @@ public record CounterCall(
         /** Whether it returns the formatted text, and not the number. */
         public boolean returnsCode() {
             return this == NEXTCODE || this == PEEKCODE;
+        }
+
+        /** Whether any node answers it, because it changes nothing. */
+        public boolean onlyReads() {
+            return this == PEEKCODE || this == NUMBER_OF || this == SECRET_OF;
         }
 
         /** The function of this name, null if there is none. */

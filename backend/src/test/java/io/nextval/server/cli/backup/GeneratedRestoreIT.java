@@ -69,7 +69,7 @@ final class GeneratedRestoreIT {
 
     private static final List<String> VIEWS =
             List.of(
-                    "name, strictness, cache, data_type, start_value, increment, min_value, max_value, cycle, keep_keys, with_series, per, starting_month, time_zone, format, closed_before, new_counters_skip, counters, status FROM nextval.sequences",
+                    "name, strictness, cache, data_type, start_value, increment, min_value, max_value, cycle, keep_keys, with_series, per, starting_month, time_zone, format, starting_day, format_changes, dates_in_order, closed_before, new_counters_skip, counters, status FROM nextval.sequences",
                     "* FROM nextval.series",
                     "* FROM nextval.numbers",
                     "* FROM nextval.sequence_usage");

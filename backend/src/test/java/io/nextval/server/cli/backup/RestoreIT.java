@@ -165,6 +165,45 @@ final class RestoreIT {
     }
 
     @Test
+    void keepsSecretsLaterFormatsAndLatestDates() throws Exception {
+        Path backup = own.resolve("backup.sql");
+        StringBuilder rows = new StringBuilder("code,on_date\n");
+        String next;
+        try (LocalNode source = LocalNode.start(own.resolve("source"))) {
+            Sql.execute(
+                    source.url(),
+                    "CREATE SEQUENCE t PER YEAR STARTING MONTH 4 DAY 6 FORMAT 'A{YY}-{N}' FORMAT 'B{YY}-{X:5:base32}' FROM '2026-04-06' WITH DATES IN ORDER WITH ACCOUNTS");
+            for (String date : List.of("2026-04-05", "2026-04-06", "2026-06-01", "2026-07-01")) {
+                if (date.equals("2026-07-01")) {
+                    Run.of("dump", source.url(), "-o", backup.toString()).done();
+                }
+                String code = one(source.url(), "SELECT nextcode('t', on_date => '" + date + "')");
+                Sql.execute(source.url(), "SELECT settle('t', code => '" + code + "')");
+                rows.append(code).append(',').append(date).append('\n');
+            }
+            next = one(source.url(), "SELECT peekcode('t', on_date => '2026-07-01')");
+        }
+        try (LocalNode target = LocalNode.start(own.resolve("data"))) {
+            restore(target.url(), backup, documents("t", rows.toString())).done();
+            Run.of(
+                            "audit",
+                            target.url(),
+                            "--sequence=t",
+                            "--documents",
+                            Files.writeString(own.resolve("t.csv"), rows).toString())
+                    .done();
+            assertThat(
+                            Sql.failure(
+                                            target.url(),
+                                            "SELECT nextcode('t', on_date => '2026-06-30')")
+                                    .getMessage())
+                    .contains("after 2026-07-01");
+            assertThat(one(target.url(), "SELECT nextcode('t', on_date => '2026-07-01')"))
+                    .isEqualTo(next);
+        }
+    }
+
+    @Test
     void recoverTakesTheSameDocuments() throws Exception {
         Path data = own.resolve("n1");
         try (ThreeNodes nodes = new ThreeNodes(own, NodeConfig::asEmbedded)) {

@@ -45,7 +45,7 @@ public record AlterSequenceCommand(
 
     @Override
     public Feature feature() {
-        if (options.loading() != null) {
+        if (options.loading() != null || options.numbering().isLater()) {
             return Feature.INVARIANTS;
         } else if (!options.numbering().isNone()) {
             return Feature.STAMPS;

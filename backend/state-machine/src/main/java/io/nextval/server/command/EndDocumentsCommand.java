@@ -9,6 +9,7 @@ import static io.nextval.server.command.CommandFields.writeOptional;
 import static io.nextval.server.command.CommandFields.writeTicket;
 
 import io.nextval.sql.CodeReading;
+import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.wire.Ticket;
 import io.nextval.wire.codec.ByteReader;
@@ -66,7 +67,8 @@ public record EndDocumentsCommand(
                 throw new CommandFormatException(what + " is empty");
             } else if (!document.counter().zone().isEmpty()
                     || (by == By.NUMBER
-                            && CodeReading.of(Numbering.NONE, "", document.text()) == null)) {
+                            && CodeReading.nearest(Numbering.NONE, "", document.text(), Days.NONE)
+                                    == null)) {
                 throw new CommandFormatException(
                         "a document has a time zone, or a number that is not one");
             }

@@ -5,6 +5,7 @@ import io.nextval.sql.Days;
 import io.nextval.sql.Interval;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.Secret;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
@@ -96,6 +97,29 @@ final class SampleCommands {
                                 true),
                         false,
                         0));
+        Secret secret = new Secret("0f".repeat(32));
+        NumberingOptions later =
+                new NumberingOptions(
+                        null,
+                        Numbering.Per.YEAR,
+                        4,
+                        6,
+                        null,
+                        null,
+                        List.of(new Numbering.Change(Days.MAX, "{X:8}")),
+                        secret,
+                        secret,
+                        false);
+        all.add(
+                new AlterSequenceCommand(
+                        FIRST,
+                        "public",
+                        "a",
+                        false,
+                        new SequenceOptions(
+                                null, null, null, null, null, null, null, null, null, null, later),
+                        false,
+                        null));
         all.addAll(transfers());
         return all;
     }
@@ -115,6 +139,7 @@ final class SampleCommands {
                 new ChunkCommand(3, -1, 1, new byte[0], -7),
                 new AddGroupCommand(4, List.of("n1", "n2~a")),
                 new PlanGroupsCommand(5),
+                new SplitCommand(2, "group 1 is full"),
                 new SetGroupsCommand(FIRST, 3, false),
                 new SetLeaderZoneCommand(EXTREME, "zürich"));
     }

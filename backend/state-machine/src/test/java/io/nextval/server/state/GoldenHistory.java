@@ -126,7 +126,10 @@ public final class GoldenHistory {
                 .replace(", numbering=" + Numbering.NONE, "")
                 .replace(", numbering=" + NumberingOptions.NONE, "")
                 .replace(", keepKeysSeconds=2592000, accounts=false", "")
-                .replace(", keepKeysSeconds=null, accounts=null", "");
+                .replace(", keepKeysSeconds=null, accounts=null", "")
+                .replaceAll(
+                        ", (startDay=1|changes=\\[]|(secret|spareSecret)=none|datesInOrder=(false|null))",
+                        "");
     }
 
     /** Decodes the hex block after each line that equals this word. */

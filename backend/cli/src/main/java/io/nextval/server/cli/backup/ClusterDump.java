@@ -7,6 +7,7 @@ import io.nextval.sql.QualifiedName;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
+import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AlterSequence;
 import io.nextval.sql.statement.CreateSequence;
@@ -216,11 +217,13 @@ public final class ClusterDump {
         }
     }
 
-    private void write(DumpPages.Sequence sequence) throws IOException {
+    private void write(DumpPages.Sequence sequence) throws SQLException, IOException {
         CreateSequence create;
         SequenceDefinition definition;
         try {
-            create = (CreateSequence) Parser.parseStored(sequence.item().create());
+            create =
+                    Definitions.withSecret(
+                            cluster, (CreateSequence) Parser.parseStored(sequence.item().create()));
             definition = create.options().resolve();
         } catch (SqlException e) {
             throw new IOException(
@@ -228,6 +231,11 @@ public final class ClusterDump {
                             + " command cannot parse: "
                             + e,
                     e);
+        } catch (SQLException e) {
+            if (SqlState.UNDEFINED_TABLE.equals(e.getSQLState())) {
+                return; // dropped since its page was read
+            }
+            throw e;
         }
         sequences++;
         boolean derivable =

@@ -2,6 +2,7 @@ package io.nextval.server.cli.backup;
 
 import io.nextval.sql.Parser;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.Secret;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
@@ -10,9 +11,11 @@ import io.nextval.sql.statement.CreateSequence;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.Set;
 
 /** Asks a cluster of any version how a sequence is defined. */
@@ -22,13 +25,18 @@ public final class Definitions {
 
     private Definitions() {}
 
-    /** All options of a sequence; null if there is none of this name. */
+    /**
+     * All options of a sequence, with its secret if the user may read that; null if there is none
+     * of this name.
+     */
     public static @Nullable SequenceDefinition of(Connection cluster, QualifiedName name)
             throws SQLException {
         try (Statement statement = cluster.createStatement();
                 ResultSet row = statement.executeQuery("SHOW CREATE SEQUENCE " + name.toSql())) {
             row.next();
-            return ((CreateSequence) Parser.parseStored(row.getString(1))).options().resolve();
+            return withSecret(cluster, (CreateSequence) Parser.parseStored(row.getString(1)))
+                    .options()
+                    .resolve();
         } catch (SqlException e) {
             throw new SQLException(
                     "the node runs a newer version than this command: " + e.getMessage(),
@@ -37,6 +45,28 @@ public final class Definitions {
         } catch (SQLException e) {
             if (MISSING.contains(e.getSQLState())) {
                 return null;
+            }
+            throw e;
+        }
+    }
+
+    /** Adds the secret that views leave out, if the sequence has one and the user owns it. */
+    static CreateSequence withSecret(Connection cluster, CreateSequence create)
+            throws SQLException {
+        if (!create.options().numbering().scrambles()) {
+            return create;
+        }
+        try (PreparedStatement query = cluster.prepareStatement("SELECT secret_of(?)")) {
+            query.setString(1, create.name().toSql());
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                Secret secret = new Secret(Objects.requireNonNullElse(row.getString(1), ""));
+                return new CreateSequence(
+                        create.name(), false, create.options().withSecrets(secret, Secret.NONE));
+            }
+        } catch (SQLException e) {
+            if (SqlState.INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                return create;
             }
             throw e;
         }

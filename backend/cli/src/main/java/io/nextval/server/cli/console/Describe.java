@@ -32,6 +32,13 @@ final class Describe {
                     + " time_zone AS \"Time zone\", format AS \"Format\","
                     + " closed_before AS \"Closed before\", counters AS \"Counters\""
                     + NUMBERED;
+    private static final String DATED =
+            " FROM nextval.sequences WHERE schema = ? AND name = ? AND (starting_day > 1"
+                    + " OR dates_in_order OR format_changes IS NOT NULL)";
+    private static final String DATES =
+            "SELECT starting_day AS \"Starting day\", dates_in_order AS \"Dates in order?\","
+                    + " format_changes AS \"Later formats\""
+                    + DATED;
     private static final String SCHEMAS =
             "SELECT schema_name AS \"Name\" FROM information_schema.schemata WHERE schema_name NOT"
                     + " IN ('information_schema', 'pg_catalog', 'nextval') AND ";
@@ -76,19 +83,22 @@ final class Describe {
                             one,
                             " ".repeat(20) + "Sequence \"" + String.join(".", one) + "\"",
                             "");
-            if (isNumbered(one)) {
+            if (matches(NUMBERED, one)) {
                 done &=
                         session.run(
                                 NUMBERING, one, " ".repeat(20) + "Series, period and format", "");
+            }
+            if (matches(DATED, one)) {
+                done &= session.run(DATES, one, " ".repeat(20) + "Dates and later formats", "");
             }
         }
         return done;
     }
 
-    /** Whether the sequence has any of the options WITH SERIES, PER, TIME ZONE and FORMAT. */
-    private boolean isNumbered(List<String> name) throws SQLException {
+    /** Whether the sequence has a row in {@link #NUMBERED} or {@link #DATED}. */
+    private boolean matches(String rows, List<String> name) throws SQLException {
         try (PreparedStatement statement =
-                session.connection().prepareStatement("SELECT 1" + NUMBERED)) {
+                session.connection().prepareStatement("SELECT 1" + rows)) {
             statement.setString(1, name.get(0));
             statement.setString(2, name.get(1));
             try (ResultSet row = statement.executeQuery()) {

@@ -116,9 +116,10 @@ final class HelpText {
                       | MINVALUE n | NO MINVALUE | MAXVALUE n | NO MAXVALUE
                       | CACHE n | NO CACHE | ORDER | NO ORDER | CYCLE | NO CYCLE
                       | KEEP KEYS 'time' | WITH ACCOUNTS | WITHOUT ACCOUNTS
-                      | WITH SERIES | PER { YEAR [STARTING MONTH m] | MONTH | DAY }
-                      | WITHOUT SERIES | NO PERIOD
-                      | TIME ZONE 'zone' | NO TIME ZONE | FORMAT 'format' | NO FORMAT
+                      | WITH SERIES | PER { YEAR [STARTING MONTH m [DAY d]] | MONTH | WEEK | DAY }
+                      | WITHOUT SERIES | NO PERIOD | { WITH | WITHOUT } DATES IN ORDER
+                      | TIME ZONE 'zone' | NO TIME ZONE | FORMAT 'format' [FROM 'date'] | NO FORMAT
+                      | SECRET 'hex'
                 \\h FORMAT lists the fields of a format.\
                 """;
         statements.put(
@@ -238,19 +239,25 @@ final class HelpText {
                 series:   selects the counter of a sequence WITH SERIES
                 on_date:  selects the period and fills the date fields; default: today in TIME ZONE
                 key:      an idempotency key, which always returns its first text
+                SELECT number_of('name', 'text' [, series => 'text']) gives the number of a text.
                 SELECT … FROM nextval.series lists the counters.\
                 """);
-        sameAs(statements, "NEXTCODE", "PEEKCODE");
+        sameAs(statements, "NEXTCODE", "PEEKCODE", "NUMBER_OF");
         statements.put(
                 "FORMAT",
                 """
                 CREATE SEQUENCE name … FORMAT 'INV/{YY}-{EE}/{N:6}'
-                {N:6}        the number, padded to at least six digits; required
+                {N:6}        the number, padded to at least six digits
+                {X:8}        instead, the number scrambled into eight digits; or {X:6:base32}
                 {series}     the series
                 {YYYY} {YY}  the year in which the date's fiscal year begins
                 {EEEE} {EE}  the year in which it ends
+                {CYYY} {CY}  the calendar year
+                {IYYY} {IY}  the year of the ISO week {IW}
                 {MM} {DD}    the month and the day
                 {luhn}       the Luhn check digit of all preceding digits
+                {gs1}        the GS1 (EAN) check digit of all preceding digits
+                {be97}       the Belgian check digits of the ten preceding digits
                 {mod97}      the ISO 7064 MOD 97-10 check digits of all preceding letters and digits
                 RF{rf}       the ISO 11649 check digits of the following letters and digits\
                 """);

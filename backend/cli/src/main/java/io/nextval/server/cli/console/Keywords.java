@@ -23,6 +23,7 @@ final class Keywords {
                                     + " ISOLATION LEVEL NOSUPERUSER ONLY OWNER PASSWORD RELEASE RESET"
                                     + " REVOKE SAVEPOINT SUPERUSER TIME TO UPDATE USAGE USE USER"
                                     + " WRITE ZONE BEFORE CLOSE COUNTERS DAY FORMAT MONTH NEW NEXTCODE"
+                                    + " NUMBER_OF SECRET WEEK DATES"
                                     + " PEEKCODE PER PERIOD SERIES SKIP STARTING YEAR GROUPS LEADER RENAME")
                             .split(" ", -1));
 

@@ -64,6 +64,8 @@ final class SqlCompleter implements Completer {
                     "NEXTVAL",
                     "NUMBER_FOR",
                     "PEEKCODE",
+                    "NUMBER_OF",
+                    "SECRET_OF",
                     "SETTLE",
                     "SETTLED",
                     "SETVAL",

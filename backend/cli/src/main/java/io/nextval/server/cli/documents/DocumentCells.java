@@ -67,29 +67,32 @@ final class DocumentCells {
         }
         int day = numbering.needsDate() && dates != null ? dates.day(cells.get(DATE)) : Days.NONE;
         if (!isCode) {
-            return document(cells, series, day, Long.parseLong(cells.get(NUMBER)));
+            return document(cells, series, day, Long.parseLong(cells.get(NUMBER)), "");
         }
         String code = cells.get(NUMBER);
-        CodeReading reading = CodeReading.of(numbering, series, code);
+        CodeReading reading =
+                CodeReading.nearest(numbering, series, code, day == Days.NONE ? today : day);
         if (reading == null) {
             return null;
         }
         boolean fits =
                 (day != Days.NONE || !numbering.needsDate())
-                        && code.equals(
-                                numbering.codeIfKnown(
-                                        reading.series(), day, day, reading.number()));
+                        && reading.text()
+                                .equals(
+                                        numbering.codeIfKnown(
+                                                reading.series(), day, day, reading.number()));
         if (!fits && day != Days.NONE && datesMustFit) {
             return null;
         }
         return document(
                 cells,
                 reading.series(),
-                fits ? day : reading.dayNearest(day == Days.NONE ? today : day),
-                reading.number());
+                fits ? day : reading.day(),
+                reading.number(),
+                reading.text());
     }
 
-    private Document document(List<String> cells, String series, int day, long number)
+    private Document document(List<String> cells, String series, int day, long number, String code)
             throws BadCell {
         Account.State state = state(cells.get(STATE));
         String reason =
@@ -106,7 +109,7 @@ final class DocumentCells {
                 Long.parseLong(cells.get(LINE)),
                 series,
                 day,
-                isCode ? cells.get(NUMBER) : "",
+                code,
                 state,
                 reason,
                 source);

@@ -67,6 +67,7 @@ public final class DocumentMerge implements Closeable {
 
     private static final class Counter {
         Position position;
+        int latestDay;
         boolean hasAccounts;
         boolean hasDocuments;
         @Nullable Long forgotten;
@@ -100,15 +101,22 @@ public final class DocumentMerge implements Closeable {
 
     /** Adds the exact position of a counter, before its accounts. */
     public void add(Position position) {
-        counters.computeIfAbsent(
-                                AdvanceCountersCommand.choice(position),
-                                first -> new Counter(position))
-                        .position =
-                position;
+        Counter counter =
+                counters.computeIfAbsent(
+                        counterOf(AdvanceCountersCommand.choice(position)),
+                        first -> new Counter(position));
+        counter.position = position;
+        counter.latestDay = position.day();
+    }
+
+    /** A dump names a counter whose dates are in order by its latest date. */
+    private CounterChoice counterOf(CounterChoice named) {
+        return new CounterChoice(
+                named.series(), CounterPositions.dayOfCounter(numbering, named.day()));
     }
 
     public void add(CounterChoice choice, AccountEntry entry) {
-        Counter counter = requireNonNull(counters.get(choice));
+        Counter counter = requireNonNull(counters.get(counterOf(choice)));
         counter.hasAccounts = true;
         if (entry.kind() == AccountEntry.Kind.FORGOTTEN) {
             counter.forgotten = entry.number();
@@ -323,6 +331,7 @@ public final class DocumentMerge implements Closeable {
             counter.hasDocuments = true;
             if (ahead) {
                 laterDocuments++;
+                counter.latestDay = Math.max(counter.latestDay, document.day());
                 laterWithoutKey += document.key().isEmpty() ? 1 : 0;
                 counter.position = new Position(choice.series(), choice.day(), number, true);
             }
@@ -377,7 +386,15 @@ public final class DocumentMerge implements Closeable {
 
     /** Where each counter continues. */
     public List<Position> positions() {
-        return counters.values().stream().map(counter -> counter.position).toList();
+        return counters.values().stream().map(this::position).toList();
+    }
+
+    private Position position(Counter counter) {
+        Position at = counter.position;
+        return numbering.datesInOrder()
+                ? new Position(
+                        at.series(), Math.max(at.day(), counter.latestDay), at.value(), at.called())
+                : at;
     }
 
     /** The new accounts, as texts of {@link AccountBatch}. */

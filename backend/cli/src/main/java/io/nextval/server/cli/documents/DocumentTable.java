@@ -145,14 +145,16 @@ public final class DocumentTable implements Closeable {
 
     /** Why the columns do not fit the sequence; null if they do. */
     private @Nullable String problem(Numbering numbering) {
-        if (numbering.series() && seriesAt < 0 && !(isCode && numbering.printsSeries())) {
+        if (isCode && numbering.lacksSecret()) {
+            return "the sequence scrambles its numbers, so only its owner or a superuser can read its codes; connect as one of them, or give the column number";
+        } else if (numbering.series() && seriesAt < 0 && !(isCode && numbering.printsSeries())) {
             return "the sequence has series; "
                     + (forKeys
                             ? "name their column with --series-column"
                             : "give their column the header series");
         } else if (numbering.needsDate()
                 && dateAt < 0
-                && (!isCode || numbering.format().isEmpty())) {
+                && (!isCode || numbering.format().isEmpty() || numbering.datesInOrder())) {
             return "the sequence needs each document's date; "
                     + (forKeys
                             ? "name that column with --date-column"

@@ -2,6 +2,7 @@ package io.nextval.server.cli.importing;
 
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.Secret;
 import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,12 @@ final class NumberingConflict {
                     ? "it has series or periods in the cluster; set its counters with ALTER SEQUENCE … ADVANCE COUNTERS"
                     : null;
         }
+        if (shown(here.numbering()).equals(shown(source.numbering()))
+                && !here.numbering().numbersLike(source.numbering())) {
+            return here.numbering().lacksSecret() || source.numbering().lacksSecret()
+                    ? "only its owner or a superuser can compare the secrets of its FORMAT"
+                    : "it has another SECRET in the cluster than in the source. Leave it out with --exclude, or drop it in the cluster";
+        }
         return here.numbering().numbersLike(source.numbering())
                 ? null
                 : "it has "
@@ -40,8 +47,12 @@ final class NumberingConflict {
                         numbering.series(),
                         numbering.per(),
                         numbering.startMonth(),
+                        numbering.startDay(),
                         "",
-                        numbering.format());
+                        numbering.format(),
+                        numbering.changes(),
+                        Secret.NONE,
+                        numbering.datesInOrder());
         return withoutZone.isNone()
                 ? "no SERIES, PER or FORMAT"
                 : NumberingOptions.of(withoutZone).toSql().strip();

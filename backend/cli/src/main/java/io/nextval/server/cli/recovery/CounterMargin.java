@@ -9,6 +9,7 @@ import io.nextval.server.state.view.CounterInfo;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.statement.AdvanceCounters;
 
@@ -44,16 +45,15 @@ final class CounterMargin {
     CounterMargin(CounterList current, List<CounterList> earlier) {
         this.current = current;
         this.definition = current.sequence().definition();
-        this.earlier =
-                earlier.stream()
-                        .filter(
-                                list ->
-                                        list.sequence()
-                                                .definition()
-                                                .numbering()
-                                                .numbersLike(definition.numbering()))
-                        .toList();
+        this.earlier = earlier.stream().filter(this::hasSameCounters).toList();
         this.settings = settings(current);
+    }
+
+    /** A sequence keeps its counters when it gets a FORMAT for later periods. */
+    private boolean hasSameCounters(CounterList list) {
+        Numbering numbering = list.sequence().definition().numbering();
+        return numbering.countsLike(definition.numbering())
+                && numbering.format().equals(definition.numbering().format());
     }
 
     private static CounterSettings settings(CounterList list) {

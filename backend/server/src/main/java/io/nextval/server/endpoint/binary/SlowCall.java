@@ -5,6 +5,7 @@ import io.nextval.server.monitoring.instruments.CallOutcome;
 import io.nextval.server.monitoring.instruments.EntryTimes;
 import io.nextval.server.monitoring.instruments.LogText;
 import io.nextval.server.monitoring.instruments.SlowCalls;
+import io.nextval.sql.Secrets;
 import io.nextval.wire.Compile;
 import io.nextval.wire.Execute;
 import io.nextval.wire.Frame;
@@ -118,9 +119,11 @@ record SlowCall(
         LogText.append(line, sequence, 2 * NAME_CHARS);
     }
 
-    /** Up to the word PASSWORD, since what follows is none of the log's business. */
+    /** Up to a password or a secret, since what follows is none of the log's business. */
     private static void appendStatement(StringBuilder line, String sql) {
         int password = sql.toLowerCase(Locale.ROOT).indexOf("password");
-        LogText.append(line, password < 0 ? sql : sql.substring(0, password), STATEMENT_CHARS);
+        String shown = password < 0 ? sql : sql.substring(0, password);
+        int secret = Secrets.indexOfSequenceSecret(shown);
+        LogText.append(line, secret < 0 ? shown : shown.substring(0, secret), STATEMENT_CHARS);
     }
 }

@@ -30,6 +30,8 @@ import io.nextval.server.query.run.Actor;
 import io.nextval.server.state.view.SchemaInfo;
 import io.nextval.sql.Days;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.Secret;
+import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.AddAccounts;
@@ -161,7 +163,7 @@ public final class CommandPlanner {
                     ticket,
                     schema.name(),
                     create.name().name(),
-                    create.options().resolve(),
+                    withSecret(create.options()).resolve(),
                     create.ifNotExists(),
                     schema.id());
         } else if (statement instanceof AlterSequence alter) {
@@ -176,7 +178,7 @@ public final class CommandPlanner {
                             Schemas.Use.ALTER),
                     alter.name().name(),
                     alter.ifExists(),
-                    alter.options(),
+                    withSecret(alter.options()),
                     restart != null,
                     restart == null ? null : restart.value());
         } else if (statement instanceof DropSequence drop) {
@@ -245,6 +247,24 @@ public final class CommandPlanner {
         }
         return new BeginTaskCommand(
                 ticket, new Task.DropSchemas(drop.names(), drop.ifExists(), drop.cascade()));
+    }
+
+    /**
+     * Adds a random secret for a sequence that turns out to need one, because replicas have no
+     * source of randomness. A load must bring its own: another secret would repeat earlier texts.
+     */
+    private static SequenceOptions withSecret(SequenceOptions options) throws SqlException {
+        if (!options.numbering().scrambles() || !options.numbering().secret().isNone()) {
+            return options;
+        } else if (Boolean.TRUE.equals(options.loading())) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "a sequence with the field {X} can be loaded only with its SECRET",
+                    "",
+                    "Read the source as the owner of the sequence, or as a superuser.",
+                    0);
+        }
+        return options.withSecrets(Secret.NONE, Secret.random());
     }
 
     /**

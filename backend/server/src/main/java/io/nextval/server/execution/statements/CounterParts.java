@@ -38,7 +38,7 @@ import java.util.concurrent.Executor;
  *
  * <p>A counter has one row for each text of {@link AccountBatch}, and at least one. The last row of
  * a page is no counter: it has the settings, and the cursor of the next page if there is one. Dates
- * are those of {@link Days}.
+ * are those of {@link Days}; a counter's is its latest one, or else the first of its period.
  */
 final class CounterParts {
     static final List<ResultColumn> COLUMNS =
@@ -159,7 +159,11 @@ final class CounterParts {
                             ? null
                             : collect(accounts, order == 0 ? from.number() : null, room, entries);
             room -= entries.size();
-            int day = dated ? Math.max(counter.periodStart(), Days.MIN) : Days.NONE;
+            int day =
+                    dated
+                            ? Math.max(
+                                    Math.max(counter.periodStart(), counter.latestDay()), Days.MIN)
+                            : Days.NONE;
             items.add(
                     new Item(
                             new CounterChoice(counter.series(), day),

@@ -31,6 +31,7 @@ import io.nextval.server.state.view.SequenceInfo;
 import io.nextval.sql.CounterArguments;
 import io.nextval.sql.Errors;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.Secret;
 import io.nextval.sql.SqlException;
 import io.nextval.sql.SqlState;
 import io.nextval.sql.statement.CounterCall;
@@ -62,6 +63,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /**
  * Compiles and executes a {@link CounterCall}. Thread-safe; never blocks.
@@ -110,12 +112,9 @@ final class CounterStatements {
         boolean keyed = call.key() != null;
         // A driver recognises a draw by the sequence that its program lists.
         boolean draws =
-                call.function() != CounterCall.Function.PEEKCODE
-                        && call.function() != CounterCall.Function.SETVAL;
+                !call.function().onlyReads() && call.function() != CounterCall.Function.SETVAL;
         return program(
-                keyed || call.function() == CounterCall.Function.PEEKCODE
-                        ? ProgramKind.QUERY
-                        : ProgramKind.COMMAND,
+                keyed || call.function().onlyReads() ? ProgramKind.QUERY : ProgramKind.COMMAND,
                 slot,
                 types,
                 List.of(),
@@ -144,7 +143,9 @@ final class CounterStatements {
     }
 
     private static String type(CounterCall call) {
-        return call.function().returnsCode() ? "text" : "int8";
+        return call.function().returnsCode() || call.function() == CounterCall.Function.SECRET_OF
+                ? "text"
+                : "int8";
     }
 
     /** The counter that the named arguments of a call select. */
@@ -175,13 +176,13 @@ final class CounterStatements {
                     request.ticket() != null
                             ? request.group()
                             : Slots.owner(view.slots(), Slots.of(name.schema(), name.name()));
-            boolean peeks = call.function() == CounterCall.Function.PEEKCODE;
+            boolean peeks = call.function().onlyReads();
             if (peeks ? group < 0 : view.replica(group) == null) {
                 return new StatementRouter.Answered(
                         new Redirect(RedirectReason.NOT_READY, Math.max(group, 0), ""));
             } else if (peeks) {
                 return new StatementRouter.Later(
-                        peek(name, choice, actor)
+                        read(name, reader(call, choice, request, actor))
                                 .thenApply(
                                         frame ->
                                                 new StatementRouter.Answered(
@@ -248,12 +249,50 @@ final class CounterStatements {
         }
     }
 
-    private CompletableFuture<Frame> peek(SequenceName name, CounterChoice choice, Actor actor) {
+    private static BiFunction<GroupState, SequenceInfo, Frame> reader(
+            CounterCall call, CounterChoice choice, Execute request, Actor actor)
+            throws SqlException {
+        String code = CounterArguments.code(call.named(), request.parameters());
+        if (code != null) {
+            return (state, info) -> numberOf(state, info, choice.series(), code, actor);
+        }
+        return call.function() == CounterCall.Function.SECRET_OF
+                ? (state, info) -> secretOf(info, actor)
+                : (state, info) -> peek(state, info, choice, actor);
+    }
+
+    private static Frame numberOf(
+            GroupState state, SequenceInfo info, String series, String code, Actor actor) {
+        if (!actor.may(Privileges.SELECT, info)) {
+            return FailureFrames.of(PermissionErrors.sequence(info.name()));
+        }
+        Answer answer = state.counters().numberOf(info.id(), series, code);
+        return answer instanceof Answer.Rejected
+                ? previewed(answer)
+                : value(answer instanceof Answer.Granted number ? (Long) number.first() : null);
+    }
+
+    private static Frame secretOf(SequenceInfo info, Actor actor) {
+        if (!actor.unlimited() && actor.userId() != info.owner()) {
+            return FailureFrames.of(
+                    SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of sequence " + info.name());
+        }
+        Secret secret = info.definition().numbering().secret();
+        return value(secret.isNone() ? null : secret.hex());
+    }
+
+    /** A row without its column, which {@link #shown} adds. */
+    private static Frame value(@Nullable Object value) {
+        return new Result(List.of(), List.of(Collections.singletonList(value)), -1, List.of());
+    }
+
+    private CompletableFuture<Frame> read(
+            SequenceName name, BiFunction<GroupState, SequenceInfo, Frame> reader) {
         return reads.named(
                         name,
                         (state, sequence) -> {
                             SequenceInfo info = NameLookup.INFO.find(state, sequence);
-                            return info == null ? null : peek(state, info, choice, actor);
+                            return info == null ? null : reader.apply(state, info);
                         })
                 .thenApply(
                         frame -> frame.orElseGet(() -> previewed(Refusals.unknownRelation(name))));

@@ -7,6 +7,7 @@ import io.nextval.server.monitoring.instruments.AuditLog;
 import io.nextval.server.monitoring.instruments.Events;
 import io.nextval.server.state.Answer;
 import io.nextval.sql.QualifiedName;
+import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.statement.AddAccounts;
 import io.nextval.sql.statement.AddKeys;
 import io.nextval.sql.statement.AdvanceCounters;
@@ -73,6 +74,19 @@ record StatementAudit(
     private static String change(Statement statement) {
         if (statement instanceof ForDatabase of) {
             return change(of.statement());
+        } else if (statement instanceof AlterSequence alter
+                && !alter.options().numbering().secret().isNone()) {
+            SequenceOptions others = alter.options().withoutSecrets();
+            return (others.equals(SequenceOptions.NONE) && alter.restart() == null
+                            ? ""
+                            : change(
+                                            new AlterSequence(
+                                                    alter.name(),
+                                                    alter.ifExists(),
+                                                    others,
+                                                    alter.restart()))
+                                    + " ")
+                    + "SECRET";
         }
         QualifiedName name =
                 statement instanceof AlterSequence alter

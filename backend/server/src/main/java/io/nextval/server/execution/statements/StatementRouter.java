@@ -270,7 +270,7 @@ public final class StatementRouter implements AutoCloseable {
         if (statement instanceof CounterCall call
                 && reading != null
                 && reading.folded() == null
-                && call.function() != CounterCall.Function.PEEKCODE) {
+                && !call.function().onlyReads()) {
             return reading.withoutExpressions() == null
                     ? counters.execute(call, request, client)
                     : execute(call, request, client);

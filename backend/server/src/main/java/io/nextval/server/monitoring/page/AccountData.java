@@ -77,21 +77,31 @@ final class AccountData {
 
     private void findCode(CounterList list, String code, Set<Found> found) {
         Numbering numbering = list.sequence().definition().numbering();
-        CodeReading reading = CodeReading.of(numbering, "", code);
+        CodeReading any = CodeReading.nearest(numbering, "", code, Days.NONE);
+        boolean scrambles = numbering.scrambles();
         for (Iterator<? extends CounterInfo> each = list.from(0);
-                reading != null && each.hasNext() && found.size() <= ROWS; ) {
+                any != null && each.hasNext() && found.size() <= ROWS; ) {
             CounterInfo counter = each.next();
-            Account account =
-                    counter.accounts() == null
-                            ? null
-                            : requireNonNull(counter.accounts()).find(reading.number());
+            AccountList accounts = counter.accounts();
+            if (accounts == null
+                    || (!any.series().isEmpty() && !any.series().equals(counter.series()))) {
+                continue;
+            }
+            // Each counter has its own permutation.
+            CodeReading reading =
+                    scrambles
+                            ? CodeReading.nearest(
+                                    numbering, counter.series(), code, counter.periodStart())
+                            : any;
+            Account account = reading == null ? null : accounts.find(reading.number());
             if (account != null
-                    && code.equals(
-                            numbering.codeIfKnown(
-                                    counter.series(),
-                                    counter.periodStart(),
-                                    account.day(),
-                                    reading.number()))) {
+                    && any.text()
+                            .equals(
+                                    numbering.codeIfKnown(
+                                            counter.series(),
+                                            counter.periodStart(),
+                                            account.day(),
+                                            account.number()))) {
                 found.add(found(list, counter, account));
             }
         }

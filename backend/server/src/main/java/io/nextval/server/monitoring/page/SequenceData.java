@@ -11,10 +11,13 @@ import io.nextval.server.query.view.CatalogRows;
 import io.nextval.server.state.estimate.TimeLeft;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.server.state.view.SequenceInfo;
+import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 
 import java.io.IOException;
+import java.time.LocalDate;
 import java.time.Month;
+import java.time.ZoneOffset;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +118,9 @@ final class SequenceData {
         json.writeBooleanField("cycle", info.definition().cycle());
         json.writeBooleanField("readable", mayRead(actor, info));
         json.writeStringField("numbering", numbering(info.definition().numbering()));
-        json.writeStringField("format", info.definition().numbering().format());
+        json.writeStringField(
+                "format",
+                info.definition().numbering().formatOn(Days.of(LocalDate.now(ZoneOffset.UTC))));
         if (mayRead(actor, info)) {
             CounterSummary counters = info.counters();
             String ends = counters == null ? TimeLeft.text(info) : null;
@@ -145,7 +150,13 @@ final class SequenceData {
                     Month.of(numbering.startMonth()).getDisplayName(TextStyle.FULL, Locale.ENGLISH);
             parts.add(
                     numbering.per().name().toLowerCase(Locale.ROOT)
-                            + (numbering.startMonth() == 1 ? "" : " from " + start));
+                            + (!numbering.isFiscal()
+                                    ? ""
+                                    : " from "
+                                            + (numbering.startDay() == 1
+                                                    ? ""
+                                                    : numbering.startDay() + " ")
+                                            + start));
         }
         return parts.isEmpty() ? "" : "per " + String.join(" and ", parts);
     }

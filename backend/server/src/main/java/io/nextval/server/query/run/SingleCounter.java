@@ -64,4 +64,9 @@ public record SingleCounter(SequenceInfo sequence, AccountList accounts)
     public boolean isCalled() {
         return sequence.isCalled();
     }
+
+    @Override
+    public int latestDay() {
+        return Days.NONE;
+    }
 }

@@ -102,7 +102,7 @@ public enum CatalogView {
                     + " seconds_left_by_day_rate int8, ends_in text, keep_keys text,"
                     + " with_series bool, per text, starting_month int4, time_zone text,"
                     + " format text, closed_before date, new_counters_skip int8, counters int8,"
-                    + " status text"),
+                    + " status text, starting_day int4, format_changes text, dates_in_order bool"),
     NUMBERS(
             "nextval",
             Fill.NUMBERS,
@@ -128,7 +128,7 @@ public enum CatalogView {
             "nextval",
             Fill.HINTS,
             "group_id int4, kind text, leader text, members text, slots int4, planned_slots int4,"
-                    + " state text, leader_zone text"),
+                    + " state text, leader_zone text, added_because text"),
     ACTIVITY(
             "nextval",
             Fill.FIGURES,
@@ -165,7 +165,7 @@ public enum CatalogView {
             Fill.NUMBERS,
             "sequence_schema text, sequence_name text, series text, period_start date,"
                     + " period_end date, last_value int8, is_called bool, accounts int8,"
-                    + " settled int8, forgotten_up_to int8"),
+                    + " settled int8, forgotten_up_to int8, latest_date date"),
     MOVES(
             "nextval",
             Fill.CATALOG,

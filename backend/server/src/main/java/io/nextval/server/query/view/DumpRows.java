@@ -153,14 +153,15 @@ public final class DumpRows {
 
     /**
      * Returns the statement that makes a sequence like this one; every option is said that every
-     * version has, and of others those that are no defaults.
+     * version has, and of others those that are no defaults. It lacks the secret, which no view
+     * shows.
      */
     public static String createStatement(SequenceRow row) {
         return StatementText.of(
                 new CreateSequence(
                         new QualifiedName(row.schema(), row.name()),
                         false,
-                        SequenceOptions.of(row.definition())));
+                        SequenceOptions.of(row.definition()).withoutSecrets()));
     }
 
     /** Grants the same to all who have the same, in as few statements as have place for them. */

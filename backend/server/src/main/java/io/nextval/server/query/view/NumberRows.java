@@ -68,7 +68,11 @@ public final class NumberRows implements Operator.Cursor {
         String code = choice.code();
         if (all != null && code != null) {
             CodeReading reading =
-                    CodeReading.of(counters.sequence().definition().numbering(), of.series(), code);
+                    CodeReading.nearest(
+                            counters.sequence().definition().numbering(),
+                            of.series(),
+                            code,
+                            of.periodStart());
             accounts =
                     reading == null
                             ? Collections.emptyIterator()

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /**
  * The columns of {@code nextval.sequences}. There are many, and may be a hundred thousand rows, so
@@ -56,7 +57,7 @@ final class SequenceColumns {
             case 15 -> d.cycle();
             case 16 -> s.info().comment();
             case 32 -> s.info().isDamaged() ? "damaged" : d.loading() ? "loading" : "ready";
-            case 24, 25, 26, 27, 28, 29, 30 ->
+            case 24, 25, 26, 27, 28, 29, 30, 33, 34, 35 ->
                     ofNumbering(column, d.numbering(), s.info().counters());
             default -> CatalogRows.mayRead(s, run) ? ofUse(column, s) : null;
         };
@@ -73,6 +74,13 @@ final class SequenceColumns {
             case 28 -> CatalogRows.known(numbering.format());
             case 29 -> counters == null ? null : SeriesRows.date(counters.closedBefore());
             case 30 -> counters == null ? null : (Long) counters.newCountersSkip();
+            case 33 -> per == Numbering.Per.YEAR ? (Long) (long) numbering.startDay() : null;
+            case 34 ->
+                    CatalogRows.known(
+                            numbering.changes().stream()
+                                    .map(Numbering.Change::toSql)
+                                    .collect(Collectors.joining(" ")));
+            case 35 -> numbering.datesInOrder();
             default -> throw new IllegalArgumentException("column " + column);
         };
     }

@@ -52,7 +52,8 @@ public final class SeriesRows implements Operator.Cursor {
             counter.isCalled(),
             sequence.definition().accounts() ? (Long) count : null,
             accounts != null && needsSettled ? accounts.settled() : null,
-            accounts == null ? null : accounts.forgotten()
+            accounts == null ? null : accounts.forgotten(),
+            date(counter.latestDay())
         };
     }
 

@@ -249,6 +249,36 @@ final class SequenceApiIT {
         assertThat(call("PUT", inv + "?per=year").body()).contains("exists with starting_month 4");
         assertThat(call("PUT", inv + "?with_series=false").statusCode()).isEqualTo(409);
 
+        String lots = "/v1/sequences/lots";
+        String weekly =
+                lots + "?per=week&dates_in_order=true&format=" + encoded("{IY}{IW}-{X:4:base32}");
+        assertThat(call("PUT", weekly).body())
+                .contains("\"maxvalue\":1048575", "\"per\":\"week\",\"dates_in_order\":true");
+        assertThat(call("PUT", weekly).statusCode()).isEqualTo(200);
+        assertThat(call("PUT", lots + "?dates_in_order=false").statusCode()).isEqualTo(409);
+        String lot = call("POST", lots + "/nextcode?on_date=2027-01-03").body().strip();
+        assertThat(lot).matches("2653-[0-9A-Z]{4}");
+        assertThat(call("POST", lots + "/nextcode?on_date=2027-01-02").statusCode()).isEqualTo(409);
+        assertThat(call("GET", lots + "/number_of?code=" + lot).body()).isEqualTo("1\n");
+        assertThat(
+                        call("GET", lots + "/number_of?code=" + lot, "Accept", "application/json")
+                                .body())
+                .isEqualTo("{\"number\":1}\n");
+        assertThat(call("GET", lots + "/number_of?code=2701-0000").statusCode()).isEqualTo(404);
+        assertThat(call("GET", lots + "/number_of").statusCode()).isEqualTo(400);
+        String tax = "/v1/sequences/tax";
+        assertThat(
+                        call(
+                                        "PUT",
+                                        tax
+                                                + "?per=year&starting_month=4&starting_day=6&format="
+                                                + encoded("{YY}{MM}-{N}"))
+                                .headers()
+                                .firstValue("Nextval-Warning"))
+                .get()
+                .asString()
+                .contains("{CY}");
+        assertThat(call("GET", tax).body()).contains("\"starting_day\":6");
         String march = "?series=acme&on_date=2026-03-31";
         String april = "?series=acme&on_date=2026-04-01";
         String[] json = {"Accept", "application/json"};
@@ -340,7 +370,9 @@ final class SequenceApiIT {
 
     @ParameterizedTest
     @CsvSource({
-        "per=week, per",
+        "per=decade, per",
+        "starting_day=6, starting_day",
+        "per=year&starting_month=2&starting_day=29, starting_day",
         "starting_month=4, starting_month",
         "per=year&starting_month=13, starting_month",
         "time_zone=Mars, TIME ZONE",

@@ -29,6 +29,9 @@ public final class HeapBytes {
     /** A {@link Numbering} and an empty set of counters; excludes strings. */
     private static final int NUMBERING = 192;
 
+    /** A later format or a secret; excludes its string. */
+    private static final int NUMBERING_PART = 64;
+
     /** An idempotency key, with its share of a half-empty page. */
     public static final int KEY = 44;
 
@@ -83,6 +86,14 @@ public final class HeapBytes {
     public static long numbering(Numbering numbering) {
         return numbering.isNone()
                 ? 0
-                : NUMBERING + text(numbering.zone()) + text(numbering.format());
+                : NUMBERING
+                        + text(numbering.zone())
+                        + text(numbering.format())
+                        + (numbering.secret().isNone()
+                                ? 0
+                                : NUMBERING_PART + text(numbering.secret().hex()))
+                        + numbering.changes().stream()
+                                .mapToLong(change -> NUMBERING_PART + text(change.format()))
+                                .sum();
     }
 }

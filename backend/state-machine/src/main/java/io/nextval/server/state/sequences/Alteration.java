@@ -3,6 +3,7 @@ package io.nextval.server.state.sequences;
 import io.nextval.server.command.AlterSequenceCommand;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.sql.DataType;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
@@ -21,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 record Alteration(
         SequenceDefinition definition, long lastValue, boolean isCalled, @Nullable String problem) {
 
-    static Alteration of(Sequence sequence, AlterSequenceCommand command) {
+    /**
+     * @param enforced see {@link Damage#enforced}
+     */
+    static Alteration of(Sequence sequence, AlterSequenceCommand command, boolean enforced) {
         SequenceDefinition definition = merge(sequence.definition(), command.options());
         long lastValue = sequence.lastValue();
         boolean isCalled = sequence.isCalled();
@@ -32,7 +36,14 @@ record Alteration(
         } else if (sequence.counters() != null) {
             lastValue = definition.start();
         }
-        return new Alteration(definition, lastValue, isCalled, problemOf(definition, lastValue));
+        String problem = problemOf(definition, lastValue, enforced);
+        return new Alteration(
+                definition,
+                lastValue,
+                isCalled,
+                problem == null && enforced
+                        ? DefinitionCheck.ambiguity(sequence.definition(), definition)
+                        : problem);
     }
 
     /** Whether the altered sequence issues only numbers that follow all these accounts. */
@@ -56,6 +67,13 @@ record Alteration(
         } else if (maxOption != null || resetMax) {
             max = increment > 0 || resetMax ? type.max() : -1;
         }
+        Numbering numbering = options.numbering().applyTo(now.numbering());
+        // The default of MAXVALUE follows the width of {X}.
+        long defaultBefore = Math.min(type.max(), now.numbering().largestNumber());
+        if ((maxOption == null || maxOption.value() == null)
+                && (max == type.max() || max == defaultBefore)) {
+            max = Math.min(type.max(), numbering.largestNumber());
+        }
         long min = now.minValue();
         Bound minOption = options.minValue();
         if (minOption != null && minOption.value() != null) {
@@ -77,7 +95,7 @@ record Alteration(
                         ? now.keepKeysSeconds()
                         : options.keepKeysSeconds(),
                 options.accounts() == null ? now.accounts() : options.accounts(),
-                options.numbering().applyTo(now.numbering()),
+                numbering,
                 options.loading() == null ? now.loading() : options.loading());
     }
 
@@ -90,7 +108,8 @@ record Alteration(
         return followsCache ? cache == 1 : now.ordered();
     }
 
-    private static @Nullable String problemOf(SequenceDefinition d, long lastValue) {
+    private static @Nullable String problemOf(
+            SequenceDefinition d, long lastValue, boolean enforced) {
         String problem = DefinitionCheck.problemOfRange(d);
         if (problem != null) {
             return problem;
@@ -101,6 +120,6 @@ record Alteration(
             return DefinitionCheck.relation(
                     "RESTART value", lastValue, "cannot be greater than MAXVALUE", d.maxValue());
         }
-        return DefinitionCheck.problemOf(d);
+        return DefinitionCheck.problemOf(d, enforced);
     }
 }

@@ -14,7 +14,7 @@ final class Codes {
     /** Why the next number cannot be formatted; null if it can, or if there is none. */
     static @Nullable Answer refusalOfNext(Sequence counter) {
         Grid ahead = counter.ahead();
-        if (ahead == null) {
+        if (ahead == null || !counter.definition().numbering().mayRefuse(counter.day())) {
             return null;
         }
         Answer next = new Answer.Granted(counter.id(), ahead.origin(), 1, 0, null);

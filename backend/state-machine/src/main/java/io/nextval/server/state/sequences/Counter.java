@@ -20,6 +20,7 @@ record Counter(
         String series,
         long lastValue,
         boolean isCalled,
+        int latestDay,
         @Nullable Accounts accounts,
         int stamp,
         @Nullable Counter next)
@@ -31,7 +32,7 @@ record Counter(
     }
 
     Counter before(@Nullable Counter other) {
-        return new Counter(key, series, lastValue, isCalled, accounts, stamp, other);
+        return new Counter(key, series, lastValue, isCalled, latestDay, accounts, stamp, other);
     }
 
     long accountCount() {

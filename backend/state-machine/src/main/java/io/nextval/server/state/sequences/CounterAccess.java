@@ -8,6 +8,7 @@ import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.sql.Days;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SqlState;
 
@@ -70,7 +71,11 @@ public final class CounterAccess {
         if (isClosed(selection, use, stored != null)) {
             return CounterRefusals.closed(selection);
         }
-        refusal = stored == null ? noRoom(selection, use) : null;
+        refusal =
+                use == Use.DRAW
+                        ? CounterRefusals.ofDraw(selection, stored, table.damage().enforced())
+                        : null;
+        refusal = refusal == null && stored == null ? noRoom(selection, use) : refusal;
         if (refusal != null) {
             return refusal;
         }
@@ -97,9 +102,22 @@ public final class CounterAccess {
             table.close(counter.accounts());
         } else {
             counters.countAccounts(-countBefore, -bytesBefore);
-            store(selection, counter);
+            store(selection, counter, latestDay(selection, stored, use));
         }
         return skips && use == Use.DRAW ? warned(answer, selection) : answer;
+    }
+
+    /** Only setval can move the date back, so that the owner can undo a mistyped one. */
+    private static int latestDay(Selection selection, @Nullable Counter stored, Use use) {
+        int before = stored == null ? Days.NONE : stored.latestDay();
+        if (!selection.whole().definition().numbering().datesInOrder()) {
+            return Days.NONE;
+        }
+        return use == Use.SET
+                ? selection.day()
+                : use == Use.DRAW || use == Use.RECOVER
+                        ? Math.max(before, selection.day())
+                        : before;
     }
 
     private static boolean isClosed(Selection selection, Use use, boolean exists) {
@@ -183,7 +201,7 @@ public final class CounterAccess {
     }
 
     /** Stores the position, or frees a counter of a closed period that has no accounts left. */
-    private void store(Selection selection, Sequence counter) {
+    private void store(Selection selection, Sequence counter, int latestDay) {
         Counters counters = selection.counters();
         long before = counters.heapBytes();
         Accounts accounts = counter.accounts();
@@ -193,6 +211,7 @@ public final class CounterAccess {
                 selection.series(),
                 counter.lastValue(),
                 counter.isCalled(),
+                latestDay,
                 accounts);
         counters.countAccounts(accounts, 1);
         if (selection.isPeriodClosed()) {

@@ -6,6 +6,7 @@ import io.nextval.server.command.Command;
 import io.nextval.server.command.CounterChoice;
 import io.nextval.server.state.Answer;
 import io.nextval.server.state.Answers;
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.Refusals;
 import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.access.AccessRefusals;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -127,6 +129,15 @@ public final class CounterCommands {
                                                     CounterAccess.Use.RECOVER,
                                                     counter -> move(counter, position));
                             moved++;
+                        } else if (sequence.definition().numbering().datesInOrder()
+                                && choice.day() > stored.latestDay()) {
+                            Answer unused =
+                                    table.counterAccess()
+                                            .run(
+                                                    sequence,
+                                                    choice,
+                                                    CounterAccess.Use.RECOVER,
+                                                    counter -> Answers.DONE);
                         }
                     }
                     table.damage().recheck(sequence, nowMillis);
@@ -222,13 +233,13 @@ public final class CounterCommands {
 
     /** Why ALTER SEQUENCE may not give the sequence this definition; null if it may. */
     static @Nullable Answer refusalToAlter(
-            Sequence sequence, SequenceDefinition to, boolean restart) {
+            Sequence sequence, SequenceDefinition to, boolean restart, boolean enforced) {
         Counters counters = sequence.counters();
         String shown = CounterRefusals.shown(sequence);
-        if (!sequence.definition().numbering().numbersLike(to.numbering()) && sequence.isUsed()) {
-            return CounterRefusals.wrongState(
-                    "SERIES, PER and FORMAT of " + shown + " cannot change after its first use",
-                    "Create another sequence, and set its position with setval or ADVANCE COUNTERS.");
+        Answer refusal =
+                sequence.isUsed() ? refusalToRenumber(sequence, to.numbering(), enforced) : null;
+        if (refusal != null) {
+            return refusal;
         } else if (restart && to.numbering().hasCounters()) {
             return CounterRefusals.wrongState(
                     shown + " has counters, and cannot RESTART",
@@ -262,6 +273,58 @@ public final class CounterCommands {
         return null;
     }
 
+    /** A sequence that was used can change only the texts of periods that have no counter yet. */
+    private static @Nullable Answer refusalToRenumber(
+            Sequence sequence, Numbering to, boolean enforced) {
+        Numbering now = sequence.definition().numbering();
+        Counters counters = sequence.counters();
+        String shown = CounterRefusals.shown(sequence);
+        int from = now.firstDifference(to);
+        if (now.numbersLike(to)) {
+            return null;
+        } else if (now.countsLike(to)
+                && !now.secret().isNone()
+                && !to.secret().isNone()
+                && !now.secret().equals(to.secret())) {
+            return CounterRefusals.wrongState(
+                    "SECRET of " + shown + " cannot change after its first use",
+                    "Another secret would repeat earlier texts. Create another sequence with another prefix.");
+        } else if (now.datesInOrder() != to.datesInOrder() && now.needsDate() != to.needsDate()) {
+            return CounterRefusals.wrongState(
+                    "DATES IN ORDER of "
+                            + shown
+                            + " cannot change after its first use, because the sequence has no PER and no date in its FORMAT",
+                    "");
+        } else if (counters == null || !now.countsLike(to) || from == Days.NONE) {
+            return CounterRefusals.wrongState(
+                    "SERIES, PER and FORMAT of " + shown + " cannot change after its first use",
+                    enforced
+                                    && now.countsLike(to)
+                                    && now.per() != Numbering.Per.NONE
+                                    && !now.format().isEmpty()
+                            ? "A new FORMAT can begin with a period that has no numbers yet: add FROM and the first day of that period."
+                            : "Create another sequence, and set its position with setval or ADVANCE COUNTERS.");
+        }
+        int used =
+                counters.closedBefore() == Days.NONE
+                        ? Days.NONE
+                        : now.periodStart(counters.closedBefore()) - 1;
+        for (Iterator<Counter> later = counters.from(CounterKeys.firstKey(from));
+                later.hasNext(); ) {
+            used = Math.max(used, later.next().periodStart());
+        }
+        return used < from
+                ? null
+                : CounterRefusals.wrongState(
+                        shown
+                                + " has numbers or closed periods from "
+                                + Days.text(from)
+                                + " on, which must keep their FORMAT",
+                        "Write FROM '"
+                                + Days.text(now.periodEnd(now.periodStart(used)) + 1)
+                                + "', or the first day of a later period.");
+    }
+
     /** Deletes the accounts of all counters, and frees those of closed periods. */
     static void dropAccounts(SequenceTable table, Sequence sequence, Counters counters) {
         List<Counter> all = new ArrayList<>();
@@ -278,6 +341,7 @@ public final class CounterCommands {
                         counter.series(),
                         counter.lastValue(),
                         counter.isCalled(),
+                        counter.latestDay(),
                         null);
             }
         }

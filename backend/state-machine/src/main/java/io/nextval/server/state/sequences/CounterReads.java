@@ -8,7 +8,10 @@ import io.nextval.server.state.SequenceName;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.view.CounterList;
 import io.nextval.server.state.view.CounterReader;
+import io.nextval.sql.CodeReading;
 import io.nextval.sql.Days;
+import io.nextval.sql.Numbering;
+import io.nextval.sql.SequenceDefinition;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,8 @@ import java.util.Objects;
 
 /** Reads one counter of a sequence, and changes nothing. The applying thread only. */
 public final class CounterReads implements CounterReader {
+    private static final int HALF_CENTURY_DAYS = 50 * 365;
+
     private final SequenceTable table;
 
     public CounterReads(SequenceTable table) {
@@ -36,12 +41,64 @@ public final class CounterReads implements CounterReader {
             return CounterRefusals.closed(selection);
         }
         Counter stored = selection.counter();
+        refusal = CounterRefusals.ofDraw(selection, stored, table.damage().enforced());
+        if (refusal != null) {
+            return refusal;
+        }
         Sequence counter = selection.asSequence(stored);
         long skip = selection.counters().skip();
         if (stored == null && skip > 0) {
             counter.set(CounterAccess.endOfMargin(sequence.definition(), skip), true);
         }
         return Codes.of(preview(counter), sequence, selection.series(), selection.day());
+    }
+
+    @Override
+    public @Nullable Answer numberOf(long id, String series, String code) {
+        Sequence sequence = Objects.requireNonNull(table.look(id));
+        Numbering numbering = sequence.definition().numbering();
+        if (numbering.format().isEmpty()) {
+            return CounterRefusals.wrongState(
+                    CounterRefusals.shown(sequence)
+                            + " has no FORMAT, so its texts are its numbers",
+                    "");
+        } else if (!numbering.printsSeries()
+                && CounterRefusals.ofSeries(sequence, new CounterChoice(series, Days.NONE))
+                        instanceof Answer.Rejected refusal) {
+            return refusal;
+        }
+        return CodeReading.all(numbering, series, code, (name, day) -> wasUsed(sequence, name, day))
+                .stream()
+                .filter(reading -> hasPassed(sequence, reading))
+                .reduce((earlier, later) -> later)
+                .map(reading -> new Answer.Granted(id, reading.number(), 1, 0, null))
+                .orElse(null);
+    }
+
+    /** Whether the counter exists, or CLOSE BEFORE may have freed it in the last half century. */
+    private static boolean wasUsed(Sequence sequence, String series, int day) {
+        Counters counters = sequence.counters();
+        if (counters == null) {
+            return true;
+        }
+        Selection selection = Selection.of(sequence, new CounterChoice(series, day));
+        return selection.counter() != null
+                || (selection.isPeriodClosed()
+                        && counters.closedBefore() - day < HALF_CENTURY_DAYS);
+    }
+
+    private static boolean hasPassed(Sequence sequence, CodeReading reading) {
+        SequenceDefinition definition = sequence.definition();
+        long number = reading.number();
+        if (number < definition.minValue() || number > definition.maxValue()) {
+            return false;
+        } else if (sequence.counters() == null) {
+            return sequence.isBehind(number);
+        }
+        Counter counter =
+                Selection.of(sequence, new CounterChoice(reading.series(), reading.day()))
+                        .counter();
+        return counter == null || counter.isBehind(number, definition.increment());
     }
 
     private static Answer preview(Sequence sequence) {

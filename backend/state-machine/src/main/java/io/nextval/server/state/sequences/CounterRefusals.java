@@ -57,6 +57,40 @@ final class CounterRefusals {
                 "Use a date that is still open. A closed date cannot be reopened.");
     }
 
+    /** Why an open counter refuses a draw for its date or its series; null if it does not. */
+    static @Nullable Answer ofDraw(Selection counter, @Nullable Counter stored, boolean enforced) {
+        Sequence whole = counter.whole();
+        if (stored != null) {
+            return counter.day() >= stored.latestDay()
+                    ? null
+                    : naming(
+                            counter,
+                            (Answer.Rejected)
+                                    wrongState(
+                                            shown(whole)
+                                                    + " keeps dates in order, and refuses "
+                                                    + Days.text(counter.day())
+                                                    + " after "
+                                                    + Days.text(stored.latestDay()),
+                                            "Use that date or a later one. If it was a mistake, call setval with the counter's last value and an earlier on_date."));
+        }
+        String other =
+                enforced && whole.definition().numbering().hasSeriesInReference(counter.day())
+                        ? counter.counters().lookalike(counter.series(), counter.periodStart())
+                        : null;
+        return other == null
+                ? null
+                : invalid(
+                        "series \""
+                                + counter.series()
+                                + "\" of "
+                                + shown(whole)
+                                + " would repeat the creditor references of series \""
+                                + other
+                                + '"',
+                        "A creditor reference ignores case and punctuation. Use a series that differs in a letter or a digit.");
+    }
+
     static Answer unformatted(Sequence sequence, long number, CodeFormat.Violation e) {
         return invalid(
                 "number "

@@ -1,16 +1,22 @@
 package io.nextval.server.state.sequences;
 
+import static java.util.Objects.requireNonNull;
+
+import io.nextval.server.state.CounterKeys;
 import io.nextval.server.state.Quota;
 import io.nextval.server.state.accounts.Accounts;
 import io.nextval.server.state.collection.PagedTable;
 import io.nextval.server.state.memory.HeapBytes;
+import io.nextval.server.state.view.Account;
 import io.nextval.server.state.view.CounterSummary;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Predicate;
 
 /**
@@ -30,6 +36,9 @@ final class Counters {
     private long accountCount;
     private long accountBytes;
 
+    /** How many series differ from their form in a creditor reference. */
+    private long irregular;
+
     /** The same counters; from now on only the copy may change. */
     Counters copy() {
         Counters copy = new Counters();
@@ -41,6 +50,7 @@ final class Counters {
         copy.counterBytes = counterBytes;
         copy.accountCount = accountCount;
         copy.accountBytes = accountBytes;
+        copy.irregular = irregular;
         return copy;
     }
 
@@ -66,7 +76,13 @@ final class Counters {
         Accounts accounts = counter.accounts();
         if (accounts != null && counter.stamp() != table.stamp()) {
             accounts = accounts.copy();
-            put(counter.key(), counter.series(), counter.lastValue(), counter.isCalled(), accounts);
+            put(
+                    counter.key(),
+                    counter.series(),
+                    counter.lastValue(),
+                    counter.isCalled(),
+                    counter.latestDay(),
+                    accounts);
         }
         return accounts;
     }
@@ -77,10 +93,14 @@ final class Counters {
             String series,
             long lastValue,
             boolean isCalled,
+            int latestDay,
             @Nullable Accounts accounts) {
         Counter counter =
-                new Counter(key, series, lastValue, isCalled, accounts, table.stamp(), null);
+                new Counter(
+                        key, series, lastValue, isCalled, latestDay, accounts, table.stamp(), null);
+        long before = count;
         table.put(key, with(without(table.get(key), series), counter));
+        irregular += count == before && isIrregular(series) ? 1 : 0;
         count++;
         counterBytes += counter.heapBytes();
     }
@@ -88,10 +108,57 @@ final class Counters {
     /** Removes a counter that has no accounts left. */
     void remove(Counter counter) {
         Counter rest = without(table.get(counter.key()), counter.series());
+        irregular -= isIrregular(counter.series()) ? 1 : 0;
         if (rest == null) {
             table.remove(counter.key());
         } else {
             table.put(counter.key(), rest);
+        }
+    }
+
+    private static boolean isIrregular(String series) {
+        return !Numbering.asReference(series).equals(series);
+    }
+
+    /**
+     * A series of the period that a creditor reference cannot tell from a new one; null if there is
+     * none. Reads all counters of the period, unless every series has only capitals and digits.
+     */
+    @Nullable String lookalike(String series, int periodStart) {
+        String reference = Numbering.asReference(series);
+        if (irregular == 0) {
+            return find(CounterKeys.key(reference, periodStart), reference) == null
+                    ? null
+                    : reference;
+        }
+        for (Iterator<Counter> all = from(CounterKeys.firstKey(periodStart)); all.hasNext(); ) {
+            Counter other = all.next();
+            if (other.periodStart() != periodStart) {
+                break;
+            } else if (Numbering.asReference(other.series()).equals(reference)) {
+                return other.series();
+            }
+        }
+        return null;
+    }
+
+    /** Gives each counter the date of its last account as its latest one, or none. */
+    void resetDates(boolean fromAccounts) {
+        List<Counter> all = new ArrayList<>();
+        all().forEach(all::add);
+        for (Counter counter : all) {
+            Accounts accounts = ownAccounts(counter);
+            Account last =
+                    accounts == null || !fromAccounts
+                            ? null
+                            : accounts.find(requireNonNull(accounts.last()));
+            put(
+                    counter.key(),
+                    counter.series(),
+                    counter.lastValue(),
+                    counter.isCalled(),
+                    last == null ? Days.NONE : last.day(),
+                    accounts);
         }
     }
 

@@ -38,6 +38,9 @@ public final class CountersCodec {
             out.writeUnsigned(counter.periodStart());
             out.writeSigned(counter.lastValue());
             out.writeBoolean(counter.isCalled());
+            if (sequence.definition().numbering().datesInOrder()) {
+                out.writeUnsigned(counter.latestDay());
+            }
             Accounts accounts = counter.accounts();
             out.writeBoolean(accounts != null);
             if (accounts != null) {
@@ -68,11 +71,17 @@ public final class CountersCodec {
             int period = (int) in.readUpTo(Days.MAX, "period");
             long lastValue = in.readSigned("last value");
             boolean isCalled = in.readBoolean("is called");
+            int latestDay =
+                    definition.numbering().datesInOrder()
+                            ? (int) in.readUpTo(Days.MAX, "latest date")
+                            : Days.NONE;
             long key = CounterKeys.key(series, period);
             in.require(
                     key > keyBefore || (key == keyBefore && series.compareTo(seriesBefore) > 0),
                     "a counter out of order,");
-            in.require(isPossible(definition, series, period), "an impossible counter,");
+            in.require(
+                    isPossible(definition, series, period) && Days.isValid(latestDay),
+                    "an impossible counter,");
             Accounts accounts = null;
             if (in.readBoolean("has accounts")) {
                 accounts =
@@ -82,7 +91,7 @@ public final class CountersCodec {
                         definition.accounts() && accounts.last() != null,
                         "impossible accounts of a counter,");
             }
-            counters.put(key, series, lastValue, isCalled, accounts);
+            counters.put(key, series, lastValue, isCalled, latestDay, accounts);
             counters.countAccounts(accounts, 1);
             keyBefore = key;
             seriesBefore = series;

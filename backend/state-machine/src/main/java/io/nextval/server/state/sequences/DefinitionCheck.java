@@ -1,9 +1,14 @@
 package io.nextval.server.state.sequences;
 
+import io.nextval.server.state.NoticeText;
 import io.nextval.sql.DataType;
+import io.nextval.sql.Numbering;
 import io.nextval.sql.SequenceDefinition;
+import io.nextval.sql.SqlState;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
 
 /** Validates a sequence's definition, with PostgreSQL's messages and order. Stateless. */
 final class DefinitionCheck {
@@ -11,6 +16,13 @@ final class DefinitionCheck {
 
     /** What PostgreSQL would refuse in this definition, or null. */
     static @Nullable String problemOf(SequenceDefinition d) {
+        return problemOf(d, true);
+    }
+
+    /**
+     * @param enforced false while the log may be that of release 0.2.0, whose rules then apply
+     */
+    static @Nullable String problemOf(SequenceDefinition d, boolean enforced) {
         String problem = problemOfRange(d);
         if (problem != null) {
             return problem;
@@ -21,7 +33,35 @@ final class DefinitionCheck {
         } else if (d.accounts() && d.cycle()) {
             return SequenceDefinition.ACCOUNTS_WITH_CYCLE;
         }
-        return d.numbering().problem(d);
+        problem = d.numbering().problem(d, enforced);
+        return problem == null && d.numbering().lacksSecret()
+                ? "FORMAT has the field {X}, but the sequence has no SECRET"
+                : problem;
+    }
+
+    /**
+     * Why a new or altered definition could repeat a text or a payment reference; null if it
+     * cannot. A sequence that is being loaded keeps its format, and so does one that had the flaw
+     * before.
+     */
+    static @Nullable String ambiguity(@Nullable SequenceDefinition before, SequenceDefinition d) {
+        boolean hadIt =
+                before != null
+                        && before.numbering().formats().equals(d.numbering().formats())
+                        && before.numbering().ambiguity(before.maxValue()) != null;
+        return hadIt || (before == null && d.loading())
+                ? null
+                : d.numbering().ambiguity(d.maxValue());
+    }
+
+    /** The warning about a format that prints misleading dates, as a list. */
+    static List<NoticeText> warnings(Numbering numbering) {
+        return numbering.joinsFiscalYearToMonth()
+                ? List.of(
+                        new NoticeText(
+                                SqlState.WARNING,
+                                "FORMAT joins the fiscal year to {MM}, so some months appear with another year than their own; write {CYYY} or {CY} for the calendar year"))
+                : List.of();
     }
 
     /** The checks of {@link #problemOf} that precede the check of the current value. */

@@ -96,8 +96,23 @@ final class DocumentNumbers {
     }
 
     private @Nullable Answer addCode(Document document) {
+        String series = document.counter().series();
+        boolean dated = numbering.needsDate() && !numbering.format().isEmpty();
+        List<CodeReading> drawn =
+                dated
+                        ? CodeReading.all(
+                                        numbering,
+                                        series,
+                                        document.text(),
+                                        (name, day) -> counter(name, day) != null)
+                                .stream()
+                                .filter(this::hasText)
+                                .toList()
+                        : List.of();
         CodeReading reading =
-                CodeReading.of(numbering, document.counter().series(), document.text());
+                drawn.isEmpty()
+                        ? CodeReading.nearest(numbering, series, document.text(), Days.NONE)
+                        : drawn.get(0);
         if (reading == null) {
             return CounterRefusals.invalid(
                     "the code "
@@ -110,46 +125,47 @@ final class DocumentNumbers {
                     numbering.format().isEmpty()
                             ? "The sequence has no FORMAT, so its codes are bare numbers."
                             : "Pass the text exactly as nextcode returned it; the FORMAT is "
-                                    + numbering.format()
+                                    + String.join(" or ", numbering.formats())
                                     + ".");
-        } else if (!numbering.needsDate() || numbering.format().isEmpty()) {
+        } else if (!dated) {
             return addNumber(
                     new CounterChoice(reading.series(), document.counter().day()),
                     reading.number());
         }
-        List<Integer> days =
-                reading.days().stream()
-                        .filter(day -> hasText(reading, day, document.text()))
-                        .toList();
-        if (days.isEmpty()) {
+        if (drawn.isEmpty()) {
             return CounterRefusals.invalid(
                     "the code "
                             + shown(document)
                             + " has no account in "
                             + CounterRefusals.shown(sequence),
                     "It was not drawn, or its account was forgotten; nextval.numbers shows the accounts.");
-        } else if (days.size() > 1 && numbering.per() != Numbering.Per.NONE) {
+        } else if (drawn.size() > 1 && numbering.per() != Numbering.Per.NONE) {
             return CounterRefusals.invalid(
                     "the code " + shown(document) + " was drawn in several centuries",
                     "Pass the bare number and on_date instead.");
         }
-        return addNumber(new CounterChoice(reading.series(), days.get(0)), reading.number());
+        return addNumber(new CounterChoice(reading.series(), reading.day()), reading.number());
     }
 
-    /** Whether the counter of this date has the number, and gave it this text. */
-    private boolean hasText(CodeReading reading, int day, String code) {
-        Counter counter =
-                Objects.requireNonNull(sequence.counters())
-                        .find(
-                                CounterKeys.key(reading.series(), numbering.periodStart(day)),
-                                reading.series());
+    private @Nullable Counter counter(String series, int day) {
+        return Objects.requireNonNull(sequence.counters())
+                .find(CounterKeys.key(series, numbering.periodStart(day)), series);
+    }
+
+    /** Whether the counter of the reading has its number, and gave it this text. */
+    private boolean hasText(CodeReading reading) {
+        Counter counter = counter(reading.series(), reading.day());
         Accounts accounts = counter == null ? null : counter.accounts();
         Account account = accounts == null ? null : accounts.find(reading.number());
         return account != null
                 && (account.day() == Days.NONE
-                        || code.equals(
-                                numbering.codeIfKnown(
-                                        reading.series(), day, account.day(), reading.number())));
+                        || reading.text()
+                                .equals(
+                                        numbering.codeIfKnown(
+                                                reading.series(),
+                                                reading.day(),
+                                                account.day(),
+                                                reading.number())));
     }
 
     private static String shown(Document document) {

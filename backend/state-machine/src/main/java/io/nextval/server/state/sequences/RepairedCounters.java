@@ -53,6 +53,7 @@ record RepairedCounters(SequenceInfo sequence, Counters counters) implements Cou
                 counter.series(),
                 stays ? counter.lastValue() : violation.reached(),
                 !stays || counter.isCalled(),
+                counter.latestDay(),
                 accounts,
                 counter.stamp(),
                 null);

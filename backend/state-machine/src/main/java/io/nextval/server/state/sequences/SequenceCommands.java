@@ -57,7 +57,7 @@ public final class SequenceCommands {
 
     public Answer next(NextCommand command, CounterChoice choice, Caller caller, long nowMillis) {
         long id = command.sequenceId();
-        if (!table.owns(Slots.ofId(id))) {
+        if (!table.serves(Slots.ofId(id))) {
             return Answers.MOVED;
         }
         Sequence sequence = table.find(id);
@@ -203,7 +203,10 @@ public final class SequenceCommands {
                             : SequenceRefusals.exists(name));
         }
         SequenceDefinition definition = command.definition();
+        boolean enforced = table.damage().enforced();
         String problem = DefinitionCheck.problemOf(definition);
+        problem =
+                problem == null && enforced ? DefinitionCheck.ambiguity(null, definition) : problem;
         if (problem != null) {
             return SequenceRefusals.badDefinition(problem);
         }
@@ -223,8 +226,10 @@ public final class SequenceCommands {
         if (definition.ordered() && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
         }
-        NoticeText dropped =
-                table.droppedNumbers().notice(name, definition, table.damage().enforced());
+        if (enforced && !definition.loading()) {
+            notices.addAll(DefinitionCheck.warnings(definition.numbering()));
+        }
+        NoticeText dropped = table.droppedNumbers().notice(name, definition, enforced);
         if (dropped != null) {
             notices.add(dropped);
         }
@@ -282,12 +287,14 @@ public final class SequenceCommands {
         } else if (!caller.owns(sequence.access())) {
             return AccessRefusals.mustOwn(shown(sequence));
         }
-        Alteration to = Alteration.of(sequence, command);
+        boolean enforced = table.damage().enforced();
+        Alteration to = Alteration.of(sequence, command, enforced);
         if (to.problem() != null) {
             return SequenceRefusals.badDefinition(to.problem());
         }
         Answer refusal =
-                CounterCommands.refusalToAlter(sequence, to.definition(), command.restart());
+                CounterCommands.refusalToAlter(
+                        sequence, to.definition(), command.restart(), enforced);
         if (refusal != null) {
             return refusal;
         }
@@ -325,6 +332,9 @@ public final class SequenceCommands {
             notices.add(loss);
         }
         SequenceDefinition definition = to.definition();
+        if (enforced && !definition.numbering().numbersLike(sequence.definition().numbering())) {
+            notices.addAll(DefinitionCheck.warnings(definition.numbering()));
+        }
         boolean said = command.options().ordered() != null || command.options().cache() != null;
         if (said && definition.ordered() && definition.cache() > 1) {
             notices.add(Answers.servedStrictly(name, definition.cache()));
@@ -367,6 +377,10 @@ public final class SequenceCommands {
         Counters counters = altered.counters();
         if (counters != null && sequence.definition().accounts() && !to.definition().accounts()) {
             CounterCommands.dropAccounts(table, altered, counters);
+        }
+        boolean datesInOrder = to.definition().numbering().datesInOrder();
+        if (counters != null && datesInOrder != sequence.definition().numbering().datesInOrder()) {
+            counters.resetDates(datesInOrder);
         }
         table.exhaustionMarks().moved(altered, markBefore, nowMillis);
         keys -= expiresKeys ? table.keys().countKept(altered.keyHistory(), nowMillis) : 0;

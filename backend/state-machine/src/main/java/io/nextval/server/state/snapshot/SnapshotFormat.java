@@ -22,6 +22,7 @@ import java.util.zip.CRC32C;
  * placement := groups | wanted groups | are they fixed | leader zone | committed transfers
  *            | for each group: n, first voter…
  *            | n, (task id, move, sequences, wall-clock time, refusal) by id…
+ *              | n, (group, reason) of the splits by group…, from version 11 on
  * membership := voters per group, see Replicas
  *            | node: joined, zone, leaving, starts, id of the latest start if any; by id…
  *            | n, (incarnation, id) of the removed nodes, in the order of their removal…
@@ -53,7 +54,8 @@ import java.util.zip.CRC32C;
  *            | counters if its definition has them, or else accounts if it has those
  *            | n, (counter key or -1, rule, number reached) of its violations by key…, from version 11 on
  * counters  := first open date | values that a new counter skips | quota
- *            | n, (series, first day of the period, last value, is called, has accounts, accounts)
+ *            | n, (series, first day of the period, last value, is called,
+ *              latest date if its dates are in order, has accounts, accounts)
  *              by key, see CounterKeys, and then by series…
  * accounts  := were any forgotten, and if so the last forgotten number
  *            | n, name of a user of restored accounts…, from version 9 on | n, (n, bytes of a page)…, see

@@ -18,6 +18,9 @@ public interface CounterInfo {
 
     boolean isCalled();
 
+    /** The earliest date that a draw may have, under WITH DATES IN ORDER; otherwise 0. */
+    int latestDay();
+
     /** Null if it has never had an account. */
     @Nullable AccountList accounts();
 }

@@ -15,6 +15,12 @@ public interface CounterReader {
     /** The answer that drawing a formatted number would get now, ignoring limits. */
     Answer peek(long id, CounterChoice choice);
 
+    /**
+     * The number that has a text, as {@link Answer.Granted}, or a refusal; null if the sequence has
+     * not passed such a number.
+     */
+    @Nullable Answer numberOf(long id, String series, String code);
+
     /** Why a choice selects no counter; null if it selects one, or the sequence needs none. */
     @Nullable Answer refusal(long id, CounterChoice choice);
 

@@ -6,6 +6,7 @@ import io.nextval.sql.DataType;
 import io.nextval.sql.Days;
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.Secret;
 import io.nextval.sql.SequenceDefinition;
 import io.nextval.sql.SequenceOptions;
 import io.nextval.sql.SequenceOptions.Bound;
@@ -36,10 +37,41 @@ final class Choices {
                     new Numbering(false, Numbering.Per.DAY, 1, "", ""),
                     new Numbering(false, Numbering.Per.NONE, 1, "", "{YYYY}{MM}{DD}-{N}"));
 
+    private static final Secret SECRET = new Secret("5a".repeat(16));
+
+    /** Those that release 0.2.0 lacks. */
+    private static final List<Numbering> LATER_NUMBERINGS =
+            List.of(
+                    new Numbering(false, Numbering.Per.NONE, 1, "", "T{X:6}{gs1}")
+                            .withSecret(SECRET),
+                    new Numbering(true, Numbering.Per.WEEK, 1, "", "{series}{IY}{IW}{X:4:base32}")
+                            .withSecret(SECRET),
+                    new Numbering(
+                            true,
+                            Numbering.Per.YEAR,
+                            4,
+                            6,
+                            "",
+                            "{CY}{MM}{DD}/{N}",
+                            List.of(),
+                            Secret.NONE,
+                            true),
+                    new Numbering(true, Numbering.Per.YEAR, 1, "", "{series}{YYYY}{N:6}"),
+                    new Numbering(
+                            false, Numbering.Per.NONE, 1, 1, "", "", List.of(), Secret.NONE, true));
+
+    private static final List<String> LATER_FORMATS =
+            List.of("L{YYYY}{MM}{DD}:{N}", "S{YYYY}{MM}{DD}={X:6}");
+
+    private final boolean later;
     private final SplittableRandom random;
     private final boolean keysExpire;
 
-    Choices(SplittableRandom random, boolean keysExpire) {
+    /**
+     * @param later whether to use what release 0.2.0 lacks
+     */
+    Choices(SplittableRandom random, boolean keysExpire, boolean later) {
+        this.later = later;
         this.random = random;
         this.keysExpire = keysExpire;
     }
@@ -53,10 +85,12 @@ final class Choices {
     }
 
     SequenceDefinition definition(boolean mayLoad) {
-        Numbering numbering = of(NUMBERINGS);
+        Numbering numbering = numbering();
         long increment = increment(oneIn(3));
         long[] range =
-                switch (random.nextInt(6)) {
+                switch (LATER_NUMBERINGS.contains(numbering)
+                        ? 5 * random.nextInt(2)
+                        : random.nextInt(6)) {
                     case 0 -> new long[] {1, 12};
                     case 1 -> new long[] {Long.MAX_VALUE - 40, Long.MAX_VALUE};
                     case 2 ->
@@ -88,6 +122,34 @@ final class Choices {
                 mayLoad && oneIn(25));
     }
 
+    boolean usesLaterFeatures() {
+        return later;
+    }
+
+    private Numbering numbering() {
+        return of(later && oneIn(4) ? LATER_NUMBERINGS : NUMBERINGS);
+    }
+
+    private NumberingOptions numberingOptions(Numbering now) {
+        if (!later || !now.needsDate() || !oneIn(3)) {
+            return oneIn(12) ? NumberingOptions.of(numbering()) : NumberingOptions.NONE;
+        }
+        boolean changes = now.per() != Numbering.Per.NONE && oneIn(2);
+        return new NumberingOptions(
+                null,
+                null,
+                1,
+                1,
+                null,
+                null,
+                changes
+                        ? List.of(new Numbering.Change(now.periodStart(day()), of(LATER_FORMATS)))
+                        : List.of(),
+                Secret.NONE,
+                changes ? new Secret(Integer.toString(random.nextInt(10)).repeat(32)) : Secret.NONE,
+                changes ? null : (Boolean) !now.datesInOrder());
+    }
+
     private long keepKeys() {
         return keysExpire && oneIn(3)
                 ? 4
@@ -113,7 +175,7 @@ final class Choices {
                 null,
                 oneIn(8) ? (Long) keepKeys() : null,
                 oneIn(6) ? (Boolean) !oneIn(3) : null,
-                oneIn(12) ? NumberingOptions.of(of(NUMBERINGS)) : NumberingOptions.NONE,
+                numberingOptions(d.numbering()),
                 (mayLoad && (d.loading() || oneIn(30))) ? (Boolean) !d.loading() : null);
     }
 

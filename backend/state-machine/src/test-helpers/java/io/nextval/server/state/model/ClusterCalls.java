@@ -26,6 +26,7 @@ import io.nextval.server.command.SetGroupsCommand;
 import io.nextval.server.command.SetLeaderZoneCommand;
 import io.nextval.server.command.SetMonitorCommand;
 import io.nextval.server.command.SetReplicasCommand;
+import io.nextval.server.command.SplitCommand;
 import io.nextval.server.command.StartNodeCommand;
 import io.nextval.server.command.Target;
 import io.nextval.server.command.Task;
@@ -140,8 +141,16 @@ final class ClusterCalls {
             case 5 -> new ExpectHostCommand(ticket, id);
             case 6 -> new SetReplicasCommand(ticket, 5);
             case 7 -> new SetLeaderZoneCommand(ticket, "east");
-            case 8 -> new SetGroupsCommand(ticket, ModelCluster.GROUPS, choose.oneIn(2));
-            case 9 -> new PlanGroupsCommand(ModelCluster.GROUPS);
+            case 8 ->
+                    new SetGroupsCommand(
+                            ticket,
+                            ModelCluster.GROUPS
+                                    - (choose.usesLaterFeatures() ? random.nextInt(2) : 0),
+                            choose.oneIn(2));
+            case 9 ->
+                    choose.usesLaterFeatures() && choose.oneIn(2)
+                            ? new SplitCommand(ModelCluster.GROUPS, "it was busy")
+                            : new PlanGroupsCommand(ModelCluster.GROUPS);
             default -> new AddGroupCommand(ModelCluster.GROUPS + 1, List.of(id));
         };
     }

@@ -61,7 +61,7 @@ public final class History {
         this.seed = seed;
         this.kind = kind;
         random = new SplittableRandom(seed);
-        choose = new Choices(random, kind != Kind.STORED);
+        choose = new Choices(random, kind != Kind.STORED, kind != Kind.RELEASED);
         sequenceCalls = new SequenceCalls(random, choose, cluster, model, kind != Kind.RELEASED);
         clusterCalls = new ClusterCalls(random, choose, cluster);
         IntStream.range(0, sequences).forEach(i -> names.add("s" + i + "_" + random.nextInt(100)));

@@ -293,9 +293,9 @@ public final class Model {
         assertThat(s.definition.cycle() || s.isClosed(id) || s.hasPassed(s.peek(id), number))
                 .as("the number of a key is behind its counter")
                 .isTrue();
-        s.keys.put(
-                List.of(choice.series(), text),
-                new KeptKey(id, s.day(choice), number, cluster.nowMillis()));
+        KeptKey key = new KeptKey(id, s.day(choice), number, cluster.nowMillis());
+        key.code = s.code(key);
+        s.keys.put(List.of(choice.series(), text), key);
     }
 
     /** Returns whether values were drawn. */
@@ -310,7 +310,8 @@ public final class Model {
         boolean open =
                 s.accepts(choice)
                         && !s.definition.loading()
-                        && (s.day(choice) == Days.NONE || s.day(choice) >= s.closedBefore);
+                        && (s.day(choice) == Days.NONE || s.day(choice) >= s.closedBefore)
+                        && s.day(choice) >= s.peek(s.id(choice)).latestDay;
         long left = open ? s.left(s.peek(s.id(choice)), count) : 0;
         boolean possible = left >= (atomic ? count : 1);
         if (values == null) {
@@ -331,6 +332,7 @@ public final class Model {
                 .as("the warning about a margin")
                 .isEqualTo(s.skip > 0 && !s.tracks.containsKey(id));
         Track track = s.track(id);
+        track.latestDay = s.orderedDay(choice.day());
         for (long i = 0; i < left; i++) {
             long number = s.draw(track);
             assertThat(values.value(i)).isEqualTo(number);
@@ -365,9 +367,15 @@ public final class Model {
             Track track = s.track(s.id(choice));
             track.last = set.value();
             track.called = set.called();
+            track.latestDay = s.orderedDay(choice.day());
             endsKeys = !s.hasCounters() && !hadAccounts;
         } else if (command instanceof AlterSequenceCommand alter) {
+            boolean wasOrdered = s.definition.numbering().datesInOrder();
             altered(s, requireNonNull(cluster.info(name)).definition(), alter);
+            if (wasOrdered != s.definition.numbering().datesInOrder()) {
+                s.tracks.forEach(
+                        (id, track) -> track.latestDay = s.orderedDay(dayOfLastAccount(name, id)));
+            }
             endsKeys = alter.restart() && !(hadAccounts && s.definition.accounts());
         } else {
             movedOrRecorded(s, choice, command, answer);
@@ -383,6 +391,15 @@ public final class Model {
         assertThat(lost == 0 || hasNotice(answer, Answer.FORGOTTEN))
                 .as("a warning about %d forgotten keys: %s", lost, answer)
                 .isTrue();
+    }
+
+    private int dayOfLastAccount(String name, CounterId id) {
+        AccountList list = accounts(name, id);
+        Iterator<Account> latest =
+                list == null
+                        ? Collections.emptyIterator()
+                        : list.between(Long.MIN_VALUE, Long.MAX_VALUE, false, true);
+        return latest.hasNext() ? latest.next().day() : Days.NONE;
     }
 
     private static void altered(
@@ -461,6 +478,7 @@ public final class Model {
             track.last = to.value();
             track.called = to.called();
         }
+        s.track(id).latestDay = Math.max(s.track(id).latestDay, s.orderedDay(to.day()));
     }
 
     private void restored(ModelSequence s, RestoreAccountsCommand restore, boolean changed) {
@@ -515,6 +533,11 @@ public final class Model {
         assertThat(info.definition()).isEqualTo(s.definition);
         assertThat(info.sequenceUsage().violations()).isEmpty();
         s.age(cluster.nowMillis());
+        for (KeptKey key : s.keys.values()) {
+            if (!key.mayHaveExpired) {
+                assertThat(s.code(key)).as("the text of a key never changes").isEqualTo(key.code);
+            }
+        }
         Map<CounterId, String> positions = new HashMap<>();
         if (s.hasCounters()) {
             cluster.counters(name)
@@ -522,15 +545,21 @@ public final class Model {
                             one ->
                                     positions.put(
                                             new CounterId(one.series(), one.periodStart()),
-                                            one.lastValue() + " " + one.isCalled()));
+                                            one.lastValue()
+                                                    + " "
+                                                    + one.isCalled()
+                                                    + " "
+                                                    + one.latestDay()));
         } else {
             s.track(new CounterId("", Days.NONE));
-            positions.put(new CounterId("", Days.NONE), info.lastValue() + " " + info.isCalled());
+            positions.put(
+                    new CounterId("", Days.NONE),
+                    info.lastValue() + " " + info.isCalled() + " " + Days.NONE);
         }
         Map<CounterId, String> expected = new HashMap<>();
         s.tracks.forEach(
                 (id, track) -> {
-                    expected.put(id, track.last + " " + track.called);
+                    expected.put(id, track.last + " " + track.called + " " + track.latestDay);
                     assertThat(singles(s, accounts(name, id)))
                             .as("the accounts of %s", id)
                             .isEqualTo(track.accounts);

@@ -32,6 +32,10 @@ final class ModelSequence {
     static final class Track {
         long last;
         boolean called;
+
+        /** The latest date, if dates must be in order. */
+        int latestDay;
+
         final Map<Long, Account.State> accounts = new HashMap<>();
 
         /** Every number that has or had an account. */
@@ -45,6 +49,9 @@ final class ModelSequence {
         final long number;
         final long sinceMillis;
         boolean mayHaveExpired;
+
+        /** Its text when it was drawn. */
+        @Nullable String code;
 
         KeptKey(CounterId counter, int day, long number, long sinceMillis) {
             this.counter = counter;
@@ -80,6 +87,17 @@ final class ModelSequence {
 
     int day(CounterChoice choice) {
         return definition.numbering().needsDate() ? choice.day() : Days.NONE;
+    }
+
+    /** The date that a counter remembers of a call. */
+    int orderedDay(int day) {
+        return definition.numbering().datesInOrder() ? day : Days.NONE;
+    }
+
+    @Nullable String code(KeptKey key) {
+        return definition
+                .numbering()
+                .codeIfKnown(key.counter.series(), key.counter.period(), key.day, key.number);
     }
 
     CounterId id(CounterChoice choice) {

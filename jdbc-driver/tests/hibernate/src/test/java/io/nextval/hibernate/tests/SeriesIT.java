@@ -125,6 +125,25 @@ final class SeriesIT {
     }
 
     @Test
+    void createsWeeksAndFiscalDaysAndFollowsALaterFormat() throws SQLException {
+        try (SessionFactory factory = open("create", Lot.class)) {
+            Lot sunday = save(factory, new Lot("2027-01-03"));
+            assertThat(sunday.code).matches("2653-\\d{6}");
+            assertThat(numbers.one("SELECT number_of('lots', '" + sunday.code + "')")).isEqualTo(1);
+            assertThat(save(factory, new Lot("2027-04-05")).taxed).isEqualTo("26/2");
+            numbers.execute("ALTER SEQUENCE taxed FORMAT 'T{YY}/{N:3}' FROM '2027-04-06'");
+            assertThat(save(factory, new Lot("2027-04-06")).taxed).isEqualTo("T27/001");
+            assertThatThrownBy(() -> save(factory, new Lot("2027-04-05")))
+                    .hasStackTraceContaining("keeps dates in order");
+        }
+        open("validate", Lot.class).close();
+        open("update", LaterLot.class).close();
+        numbers.execute("ALTER SEQUENCE lots WITHOUT DATES IN ORDER");
+        assertThatThrownBy(() -> open("validate", Lot.class))
+                .hasMessageContaining("expected WITH DATES IN ORDER");
+    }
+
+    @Test
     void takesTheSessionsTenantAndASqlDate() {
         try (SessionFactory factory = open("create", Visit.class)) {
             assertThat(visit(factory, "acme", "2026-01-31")).isEqualTo(1);
@@ -267,6 +286,43 @@ final class SeriesIT {
             this.issuedOn = issuedOn == null ? null : LocalDate.parse(issuedOn);
             this.purchase = purchase;
         }
+    }
+
+    @Entity(name = "Lot")
+    static class Lot extends Row {
+        @NextvalSequence(
+                value = "lots",
+                date = "madeOn",
+                per = Period.WEEK,
+                format = "{IY}{IW}-{X:6}",
+                datesInOrder = true,
+                settle = true)
+        @Nullable String code;
+
+        @NextvalSequence(
+                value = "taxed",
+                date = "madeOn",
+                per = Period.YEAR,
+                startingMonth = 4,
+                startingDay = 6,
+                format = "{YY}/{N}")
+        @Nullable String taxed;
+
+        @Nullable LocalDate madeOn;
+
+        Lot() {}
+
+        Lot(String madeOn) {
+            this.madeOn = LocalDate.parse(madeOn);
+        }
+    }
+
+    @Entity(name = "LaterLot")
+    static class LaterLot extends Row {
+        @NextvalSequence(value = "taxed", date = "madeOn", format = "T{YY}/{N:3}")
+        @Nullable String taxed;
+
+        @Nullable LocalDate madeOn;
     }
 
     @Entity(name = "Label")

@@ -3,6 +3,7 @@ package io.nextval.server.endpoint.http.api;
 import io.nextval.server.endpoint.http.AuthorizedRequest;
 import io.nextval.server.endpoint.http.HttpReply;
 import io.nextval.server.endpoint.http.Json;
+import io.nextval.server.endpoint.http.ProblemDetails;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,10 +15,12 @@ import java.sql.SQLWarning;
 import java.util.List;
 
 /**
- * Implements {@code POST /v1/sequences/NAME/nextcode} and {@code GET /v1/sequences/NAME/peekcode}.
- * Stateless; blocks on a gateway thread.
+ * Implements the requests about formatted numbers: {@code nextcode}, {@code peekcode} and {@code
+ * number_of}. Stateless; blocks on a gateway thread.
  */
 final class CodeOperation {
+    private static final String CODE = "code";
+
     private CodeOperation() {}
 
     static HttpReply draw(Connection connection, String name, AuthorizedRequest request)
@@ -44,6 +47,36 @@ final class CodeOperation {
         try (PreparedStatement call =
                 CounterArguments.of(parameters).prepare(connection, "peekcode(?", name)) {
             return reply(call, json);
+        }
+    }
+
+    static HttpReply numberOf(Connection connection, String name, AuthorizedRequest request)
+            throws SQLException {
+        Parameters parameters = new Parameters(request.parameters());
+        parameters.allow(List.of(CODE, CounterArguments.SERIES));
+        Json json = AcceptHeader.json(request, parameters);
+        String code = parameters.nonEmptyText(CODE);
+        if (code == null) {
+            throw Parameters.invalid("code is required: pass the text that nextcode returned");
+        }
+        try (PreparedStatement call =
+                        CounterArguments.of(parameters)
+                                .prepare(connection, "number_of(?, ?", name, code);
+                ResultSet row = call.executeQuery()) {
+            row.next();
+            long number = row.getLong(1);
+            if (row.wasNull()) {
+                return ProblemDetails.of(
+                        404,
+                        "the sequence has not issued this code",
+                        "",
+                        "check the code and the series");
+            }
+            return json == null
+                    ? HttpReply.text(200, Long.toString(number))
+                    : HttpReply.ok(
+                            HttpReply.JSON,
+                            json.object(out -> out.writeNumberField("number", number)) + "\n");
         }
     }
 

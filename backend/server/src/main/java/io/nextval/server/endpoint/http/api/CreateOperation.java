@@ -38,7 +38,10 @@ final class CreateOperation {
 
     static HttpReply run(Connection connection, String text, Parameters parameters)
             throws SQLException {
-        parameters.allow(Stream.concat(OPTIONS.stream(), NumberingFields.NAMES.stream()).toList());
+        parameters.allow(
+                Stream.of(OPTIONS, NumberingFields.NAMES, NumberingFields.LATER_NAMES)
+                        .flatMap(List::stream)
+                        .toList());
         Json json = parameters.json();
         QualifiedName name = SequenceQueries.name(text);
         SequenceOptions options = options(parameters);
@@ -59,7 +62,7 @@ final class CreateOperation {
         }
         try (Statement statement = connection.createStatement()) {
             statement.execute(StatementText.of(new CreateSequence(name, false, options)));
-            return reply(201, created, json);
+            return WarningHeader.add(reply(201, created, json), statement.getWarnings());
         } catch (SQLException e) {
             if (!SqlState.DUPLICATE_TABLE.equals(e.getSQLState())) {
                 throw e;
@@ -135,6 +138,14 @@ final class CreateOperation {
                                 NumberingFields.STARTING_MONTH,
                                 per == null ? null : (Integer) numbering.startMonth(),
                                 has.startMonth()),
+                        new Option(
+                                NumberingFields.STARTING_DAY,
+                                per == null ? null : (Integer) numbering.startDay(),
+                                has.startDay()),
+                        new Option(
+                                NumberingFields.DATES_IN_ORDER,
+                                numbering.datesInOrder(),
+                                has.datesInOrder()),
                         new Option(NumberingFields.TIME_ZONE, numbering.zone(), has.zone()),
                         new Option(NumberingFields.FORMAT, numbering.format(), has.format()))
                 .filter(

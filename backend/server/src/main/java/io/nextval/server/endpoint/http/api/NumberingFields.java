@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.JsonGenerator;
 
 import io.nextval.sql.Numbering;
 import io.nextval.sql.NumberingOptions;
+import io.nextval.sql.Secret;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Month;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,8 +27,14 @@ final class NumberingFields {
     static final String TIME_ZONE = "time_zone";
     static final String FORMAT = "format";
 
+    static final String STARTING_DAY = "starting_day";
+    static final String DATES_IN_ORDER = "dates_in_order";
+
     /** The parameters, fields and columns of {@code nextval.sequences} all have these names. */
     static final List<String> NAMES = List.of(WITH_SERIES, PER, STARTING_MONTH, TIME_ZONE, FORMAT);
+
+    /** The same for those that release 0.2.0 lacks. */
+    static final List<String> LATER_NAMES = List.of(STARTING_DAY, DATES_IN_ORDER);
 
     private NumberingFields() {}
 
@@ -38,12 +46,26 @@ final class NumberingFields {
         } else if (month != null && (month < 1 || month > 12)) {
             throw Parameters.invalid("starting_month must be between 1 and 12, not " + month);
         }
+        int startMonth = month == null ? 1 : month.intValue();
+        Long day = parameters.number(STARTING_DAY);
+        int lastDay = Month.of(startMonth).minLength();
+        if (day != null && per != Numbering.Per.YEAR) {
+            throw Parameters.invalid("starting_day requires per=year");
+        } else if (day != null && (day < 1 || day > lastDay)) {
+            throw Parameters.invalid(
+                    "starting_day must be between 1 and " + lastDay + ", not " + day);
+        }
         return new NumberingOptions(
                 parameters.flag(WITH_SERIES),
                 per,
-                month == null ? 1 : month.intValue(),
+                startMonth,
+                day == null ? 1 : day.intValue(),
                 parameters.nonEmptyText(TIME_ZONE),
-                parameters.nonEmptyText(FORMAT));
+                parameters.nonEmptyText(FORMAT),
+                List.of(),
+                Secret.NONE,
+                Secret.NONE,
+                parameters.flag(DATES_IN_ORDER));
     }
 
     private static Numbering.@Nullable Per per(@Nullable String text) throws SQLException {
@@ -53,9 +75,11 @@ final class NumberingFields {
         return switch (text) {
             case "year" -> Numbering.Per.YEAR;
             case "month" -> Numbering.Per.MONTH;
+            case "week" -> Numbering.Per.WEEK;
             case "day" -> Numbering.Per.DAY;
             default ->
-                    throw Parameters.invalid("per must be year, month or day, not \"" + text + '"');
+                    throw Parameters.invalid(
+                            "per must be year, month, week or day, not \"" + text + '"');
         };
     }
 
@@ -63,14 +87,22 @@ final class NumberingFields {
         return per.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Reads the current row of {@code nextval.sequences}. */
-    static Numbering read(ResultSet row) throws SQLException {
+    /**
+     * Reads the current row of {@code nextval.sequences}, without its later formats.
+     *
+     * @param later whether it has the {@link #LATER_NAMES}
+     */
+    static Numbering read(ResultSet row, boolean later) throws SQLException {
         return new Numbering(
                 row.getBoolean(WITH_SERIES),
                 Objects.requireNonNullElse(per(row.getString(PER)), Numbering.Per.NONE),
                 Math.max(1, row.getInt(STARTING_MONTH)),
+                later ? Math.max(1, row.getInt(STARTING_DAY)) : 1,
                 Objects.requireNonNullElse(row.getString(TIME_ZONE), ""),
-                Objects.requireNonNullElse(row.getString(FORMAT), ""));
+                Objects.requireNonNullElse(row.getString(FORMAT), ""),
+                List.of(),
+                Secret.NONE,
+                later && row.getBoolean(DATES_IN_ORDER));
     }
 
     /** Writes the options that are set, so a plain sequence has none of these fields. */
@@ -83,6 +115,12 @@ final class NumberingFields {
         }
         if (numbering.per() == Numbering.Per.YEAR) {
             json.writeNumberField(STARTING_MONTH, numbering.startMonth());
+        }
+        if (numbering.startDay() != 1) {
+            json.writeNumberField(STARTING_DAY, numbering.startDay());
+        }
+        if (numbering.datesInOrder()) {
+            json.writeBooleanField(DATES_IN_ORDER, true);
         }
         if (!numbering.zone().isEmpty()) {
             json.writeStringField(TIME_ZONE, numbering.zone());

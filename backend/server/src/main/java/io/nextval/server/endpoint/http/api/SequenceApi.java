@@ -134,6 +134,8 @@ public final class SequenceApi implements HttpHandler, AutoCloseable {
                     Map.of(
                             "POST",
                             connection -> AccountOperation.run(connection, name, call, request));
+            case "number_of" ->
+                    Map.of("GET", connection -> CodeOperation.numberOf(connection, name, request));
             case "peekcode" ->
                     Map.of("GET", connection -> CodeOperation.peek(connection, name, request));
             default -> Map.of();

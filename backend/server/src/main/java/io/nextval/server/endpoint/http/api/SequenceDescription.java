@@ -18,6 +18,7 @@ import java.util.List;
  * A sequence as the API returns it, with the option names of CREATE SEQUENCE.
  *
  * @param lastValue null if no number has been drawn, or if the user may not read it
+ * @param formatChanges the clauses FORMAT … FROM; null if there are none
  * @param closedBefore the first open date; null if none is closed
  * @param counters how many it has; null for a sequence without counters, or if the user may not
  *     read it
@@ -34,6 +35,7 @@ record SequenceDescription(
         long cache,
         @Nullable Long lastValue,
         Numbering numbering,
+        @Nullable String formatChanges,
         @Nullable String closedBefore,
         @Nullable Long counters,
         @Nullable String status) {
@@ -47,7 +49,13 @@ record SequenceDescription(
 
     /** The columns to ask for, from those of this release to those that every release has. */
     static final List<String> COLUMN_LISTS =
-            List.of(COLUMNS + NUMBERING_COLUMNS + ", status", COLUMNS + NUMBERING_COLUMNS, COLUMNS);
+            List.of(
+                    COLUMNS
+                            + NUMBERING_COLUMNS
+                            + ", status, format_changes, "
+                            + String.join(", ", NumberingFields.LATER_NAMES),
+                    COLUMNS + NUMBERING_COLUMNS,
+                    COLUMNS);
 
     /** Describes a sequence that was just created. */
     static SequenceDescription of(QualifiedName name, SequenceDefinition definition) {
@@ -62,6 +70,7 @@ record SequenceDescription(
                 definition.cache(),
                 null,
                 definition.numbering(),
+                null,
                 null,
                 definition.numbering().hasCounters() ? (Long) 0L : null,
                 null);
@@ -90,7 +99,8 @@ record SequenceDescription(
                 row.getBoolean("cycle"),
                 row.getLong("cache"),
                 unknown ? null : last,
-                numbered ? NumberingFields.read(row) : Numbering.NONE,
+                numbered ? NumberingFields.read(row, status != null) : Numbering.NONE,
+                status == null ? null : row.getString("format_changes"),
                 numbered ? row.getString("closed_before") : null,
                 numbered ? row.getObject("counters", Long.class) : null,
                 "ready".equals(status) ? null : status);
@@ -109,6 +119,9 @@ record SequenceDescription(
         json.writeBooleanField("cycle", cycle);
         json.writeNumberField("cache", cache);
         NumberingFields.write(json, numbering);
+        if (formatChanges != null) {
+            json.writeStringField("format_changes", formatChanges);
+        }
         if (closedBefore != null) {
             json.writeStringField("closed_before", closedBefore);
         }

@@ -188,6 +188,48 @@ paths:
         "503": { $ref: "#/components/responses/busy" }
         "504": { $ref: "#/components/responses/unknown" }
 
+  /v1/sequences/{sequence}/number_of:
+    parameters:
+      - $ref: "#/components/parameters/sequence"
+      - $ref: "#/components/parameters/numbers"
+    get:
+      operationId: numberOf
+      summary: Returns the number that has a text. Requires SELECT on the sequence.
+      parameters:
+        - $ref: "#/components/parameters/series"
+        - name: code
+          in: query
+          required: true
+          description: The text that `nextcode` returned. The status is 404 if it has returned no such text.
+          schema: { type: string, minLength: 1 }
+      responses:
+        "200":
+          description: The number and a line feed, or JSON if the Accept header prefers it.
+          content:
+            text/plain:
+              schema: { type: string }
+            application/json:
+              schema:
+                type: object
+                required: [number]
+                properties:
+                  number: { $ref: "#/components/schemas/number" }
+        "400": { $ref: "#/components/responses/bad" }
+        "401": { $ref: "#/components/responses/login" }
+        "403": { $ref: "#/components/responses/forbidden" }
+        "404": { $ref: "#/components/responses/missing" }
+        "405": { $ref: "#/components/responses/method" }
+        "409":
+          description: The sequence has no FORMAT.
+          content: *problem
+        "413": { $ref: "#/components/responses/largeBody" }
+        "414": { $ref: "#/components/responses/longUrl" }
+        "415": { $ref: "#/components/responses/notForm" }
+        "431": { $ref: "#/components/responses/largeHeaders" }
+        "500": { $ref: "#/components/responses/internal" }
+        "503": { $ref: "#/components/responses/busy" }
+        "504": { $ref: "#/components/responses/unknown" }
+
   /v1/sequences/{sequence}/settle:
     parameters:
       - $ref: "#/components/parameters/sequence"
@@ -359,11 +401,19 @@ paths:
         - name: per
           in: query
           description: The period that has its own counter.
-          schema: { type: string, enum: [year, month, day] }
+          schema: { type: string, enum: [year, month, week, day] }
         - name: starting_month
           in: query
           description: The month in which the fiscal year begins. Requires `per=year`.
           schema: { type: integer, minimum: 1, maximum: 12, default: 1 }
+        - name: starting_day
+          in: query
+          description: The day of that month. Requires `per=year`.
+          schema: { type: integer, minimum: 1, maximum: 31, default: 1 }
+        - name: dates_in_order
+          in: query
+          description: Whether a counter refuses a date before its latest one.
+          schema: { type: boolean, default: false }
         - name: time_zone
           in: query
           description: The zone of today's date, such as `Europe/Berlin`.
@@ -531,10 +581,15 @@ components:
         with_series:
           const: true
           description: Like the following options, absent unless it is set.
-        per: { enum: [year, month, day] }
+        per: { enum: [year, month, week, day] }
         starting_month: { $ref: "#/components/schemas/number" }
+        starting_day: { $ref: "#/components/schemas/number" }
+        dates_in_order: { const: true }
         time_zone: { type: string }
         format: { type: string }
+        format_changes:
+          type: string
+          description: The formats of later periods, as SQL clauses `FORMAT '…' FROM '…'`.
         closed_before:
           type: string
           format: date
