@@ -132,6 +132,13 @@
     <h2.version>2.4.240</h2.version>
     <oracle.version>23.26.4.0.0</oracle.version>
     <mssql.version>13.6.2.jre11</mssql.version>
+    <!-- what the benchmarks compare with -->
+    <jetcd.version>0.8.6</jetcd.version>
+    <grpc.version>1.76.0</grpc.version>
+    <lettuce.version>7.0.0.RELEASE</lettuce.version>
+    <zookeeper.version>3.9.4</zookeeper.version>
+    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
+    <snappy.version>1.1.10.5</snappy.version>
     <test.jvm>${java.home}/bin/java</test.jvm>
     <test.argLine>-Xmx1g -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.extensions}</test.argLine>
     <!-- Registers ScaledTimeouts, which applies TEST_TIMEOUT_FACTOR. -->

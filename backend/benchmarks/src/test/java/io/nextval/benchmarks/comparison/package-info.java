@@ -1,0 +1,5 @@
+/** The comparison with other systems that {@code backend/benchmarks/run} starts. */
+@NullMarked
+package io.nextval.benchmarks.comparison;
+
+import org.jspecify.annotations.NullMarked;
