@@ -119,6 +119,35 @@ final class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    /**
+     * An embedded node also runs on Windows. These classes handle what differs there: no directory
+     * can be opened, no mapped file deleted, and files have no POSIX attributes.
+     */
+    @Test
+    void onlyClassesThatHandleWindowsUsePosixFileOperations() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER + ".")
+                .and()
+                .resideOutsideOfPackage(SERVER + "cli..")
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(Fsync|DurableVotes|SpareVote|SnapshotFiles|UnsyncedTail|StoredLog"
+                                + "|DiskWatch|DataDirectory|DirectoryPermissions"
+                                + "|CertificateReloader)")
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "it behaves differently on Windows",
+                                call ->
+                                        call.getTarget()
+                                                .getFullName()
+                                                .matches(
+                                                        "java\\.nio\\..*(Posix|FileChannel\\.(force|map)"
+                                                                + "|Files\\.([gs]etAttribute|create\\w*Link)).*")))
+                .check(CLASSES);
+    }
+
     /** Otherwise the check at start-up would miss a member. */
     @Test
     void consensusUsesReflectionInOnePackage() {

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.nextval.testkit.ClientProcess;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -58,5 +62,56 @@ class EmbeddedFaultIT {
             assertThat(program.end()).isZero();
         }
         assertThat(lines).containsExactly("got 1");
+    }
+
+    /** Starts a node, then throws from its main method. */
+    static final class FailingProgram {
+        public static void main(String[] arguments) throws SQLException {
+            Thread.setDefaultUncaughtExceptionHandler(
+                    (thread, e) -> System.out.println("handled " + e.getMessage()));
+            Program.main(arguments);
+            throw new IllegalStateException("a bug");
+        }
+    }
+
+    @Test
+    void theApplicationKeepsItsHandlerOfUncaughtExceptions() {
+        ConcurrentLinkedQueue<String> lines = new ConcurrentLinkedQueue<>();
+        List<String> arguments = List.of("jdbc:nextval:mem:x", "true");
+        try (ClientProcess program =
+                new ClientProcess(FailingProgram.class.getName(), arguments, lines::add)) {
+            assertThat(program.end()).isOne();
+        }
+        assertThat(lines).containsExactly("got 1", "handled a bug");
+    }
+
+    /** Java 24 and newer warn when a library uses {@code sun.misc.Unsafe}. */
+    @Test
+    void theDocumentedOptionLeavesNoWarningOfTheJvm() throws IOException, InterruptedException {
+        String option = "--sun-misc-unsafe-memory-access=allow";
+        assertThat(Path.of(System.getProperty("basedir", "."), "../docs/testing.md"))
+                .content(StandardCharsets.UTF_8)
+                .contains(option);
+        Path output = directory.resolve("output");
+        Process program =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+IgnoreUnrecognizedVMOptions",
+                                option,
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Program.class.getName(),
+                                "jdbc:nextval:mem:x",
+                                "true")
+                        .redirectErrorStream(true)
+                        .redirectOutput(output.toFile())
+                        .start();
+        try {
+            assertThat(program.waitFor()).isZero();
+        } finally {
+            program.destroyForcibly();
+        }
+        assertThat(Files.readAllLines(output)).containsExactly("got 1");
     }
 }

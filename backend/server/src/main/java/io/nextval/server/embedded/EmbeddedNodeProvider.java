@@ -135,7 +135,7 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
         HostPort anyPort = new HostPort("127.0.0.1", 0);
         NodeConfig config =
                 new NodeConfig("embedded", data, anyPort, null, anyPort, anyPort, Map.of());
-        Node node = Node.start(config.asEmbedded());
+        Node node = startKeepingExceptionHandler(config.asEmbedded());
         boolean ready = false;
         try {
             ready = node.awaitReady(START_MAX);
@@ -156,6 +156,22 @@ public final class EmbeddedNodeProvider implements EmbeddedNodes {
                             + " s");
         }
         return node;
+    }
+
+    /**
+     * When Ratis is loaded, it replaces the JVM's default handler of uncaught exceptions with one
+     * that would discard those of the application.
+     */
+    private static Node startKeepingExceptionHandler(NodeConfig config) {
+        Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+        try {
+            return Node.start(config);
+        } finally {
+            Thread.UncaughtExceptionHandler now = Thread.getDefaultUncaughtExceptionHandler();
+            if (now != null && now.getClass().getName().contains("org.apache.ratis.")) {
+                Thread.setDefaultUncaughtExceptionHandler(before);
+            }
+        }
     }
 
     /** A running node and how many use it; guarded by {@link #OPEN}. */

@@ -1,7 +1,7 @@
 package io.nextval.server.cluster.directory;
 
 import io.nextval.server.config.StartupException;
-import io.nextval.server.consensus.raft.Fsync;
+import io.nextval.server.consensus.replication.Fsync;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,8 +81,11 @@ public final class DataDirectory implements AutoCloseable {
         return directory.resolve("raft");
     }
 
-    /** The node that owns the directory; null if none has used it yet. */
-    public @Nullable NodeIdentity identity() {
+    /**
+     * The node that owns the directory; null if none has used it yet. Synchronized with the
+     * writers, because Windows cannot replace a file that is open.
+     */
+    public synchronized @Nullable NodeIdentity identity() {
         Path file = directory.resolve("node.properties");
         if (!Files.exists(file)) {
             return null;
@@ -128,6 +131,9 @@ public final class DataDirectory implements AutoCloseable {
      * created with it. A single node that lost its directory would start every sequence again.
      */
     private void syncAncestors() {
+        if (!Fsync.isPosix(directory)) {
+            return;
+        }
         try {
             Path real = directory.toRealPath();
             Object device = Files.getAttribute(real, "unix:dev");
@@ -196,9 +202,7 @@ public final class DataDirectory implements AutoCloseable {
                     file,
                     StandardCopyOption.ATOMIC_MOVE,
                     StandardCopyOption.REPLACE_EXISTING);
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
+            Fsync.of(directory);
         } catch (IOException e) {
             throw data(file + " cannot be written: " + e.getMessage(), e);
         }

@@ -59,7 +59,7 @@ final class DirectoryLock implements Closeable {
             channels.push(channel);
             return channel.tryLock(0, Long.MAX_VALUE, true) != null;
         } catch (IOException e) {
-            return true; // this file system cannot lock directories; the lock file still refuses
+            return true; // Windows, for one, cannot lock directories; the lock file still refuses
         }
     }
 

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.replication.Fsync;
 import io.nextval.server.consensus.replication.ReceivedConfiguration;
 import io.nextval.server.consensus.replication.SpareVote;
 

@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.consensus.internals.RatisInternals;
+import io.nextval.server.consensus.replication.Fsync;
 
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.nextval.server.consensus.raft;
 
+import io.nextval.server.consensus.replication.Fsync;
 import io.nextval.server.consensus.replication.SpareVote;
 import io.nextval.server.state.GroupState;
 import io.nextval.server.state.snapshot.SnapshotWriter;
@@ -242,9 +243,12 @@ final class SnapshotFiles extends SimpleStateMachineStorage {
         return new Loaded(GroupState.restore(snapshot), info.getTermIndex());
     }
 
-    /** Memory-maps a large file, because the state that is restored from it needs the heap. */
+    /**
+     * Memory-maps a large file, because the state that is restored from it needs the heap. Not on
+     * Windows, which could not delete the file until the mapping is garbage-collected.
+     */
     private static ByteBuffer contents(Path file) throws IOException {
-        if (Files.size(file) <= READ_BYTES_MAX) {
+        if (Files.size(file) <= READ_BYTES_MAX || !Fsync.isPosix(file)) {
             return ByteBuffer.wrap(Files.readAllBytes(file));
         }
         try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {

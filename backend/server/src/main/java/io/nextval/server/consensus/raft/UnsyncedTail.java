@@ -1,6 +1,7 @@
 package io.nextval.server.consensus.raft;
 
 import io.nextval.server.config.StartupException;
+import io.nextval.server.consensus.replication.Fsync;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -61,6 +61,9 @@ final class DurableVotes {
             disk.writeFailed(directory, e);
             throw e;
         }
+        if (!Fsync.isPosix(directory)) {
+            return;
+        }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             try {
                 channel.force(true);

@@ -10,13 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Keeps the Raft configuration that comes with a leader's snapshot consistent with that snapshot,
@@ -72,13 +70,13 @@ public final class ReceivedConfiguration {
         try (OutputStream out = new AtomicFileOutputStream(copy.toFile())) {
             request.getLastRaftConfigurationLogEntryProto().writeTo(out);
         }
-        fsync(current);
+        Fsync.of(current);
         InstallSnapshotReplyProto reply = server.installSnapshot(request);
         if (reply.getResult() == InstallSnapshotResult.SUCCESS
                 && !isSaved(current, request.getLastRaftConfigurationLogEntryProto().getIndex())) {
             Files.move(copy, current.resolve(SAVED), StandardCopyOption.ATOMIC_MOVE);
         }
-        fsync(current); // raft-meta.conf was renamed into place
+        Fsync.of(current); // raft-meta.conf was renamed into place
         Files.deleteIfExists(copy);
         return reply;
     }
@@ -110,11 +108,5 @@ public final class ReceivedConfiguration {
 
     private static long index(Path configuration) throws IOException {
         return LogEntryProto.parseFrom(Files.readAllBytes(configuration)).getIndex();
-    }
-
-    private static void fsync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 }

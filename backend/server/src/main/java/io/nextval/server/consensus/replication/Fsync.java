@@ -1,4 +1,4 @@
-package io.nextval.server.consensus.raft;
+package io.nextval.server.consensus.replication;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -10,13 +10,30 @@ import java.nio.file.StandardOpenOption;
 /**
  * Makes files and their names durable. An fsync of a file covers its contents only; its creation,
  * renaming or deletion is durable after an fsync of its directory. Stateless.
+ *
+ * <p>On Windows, Java cannot open a directory, so only files are fsynced there. A change of a name
+ * then survives the end of the process, but not necessarily a power loss.
  */
 public final class Fsync {
     private Fsync() {}
 
+    /**
+     * Whether a path has POSIX semantics: a directory can be fsynced, and a file can be deleted
+     * while it is memory-mapped. True on Linux and macOS, whatever is mounted; false on Windows.
+     */
+    public static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
     /** Calls fsync on a file or a directory. */
     public static void of(Path fileOrDirectory) throws IOException {
-        try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
+        boolean posix = isPosix(fileOrDirectory);
+        if (!posix && Files.isDirectory(fileOrDirectory)) {
+            return;
+        }
+        // Windows flushes only a file that is open for writing.
+        StandardOpenOption access = posix ? StandardOpenOption.READ : StandardOpenOption.WRITE;
+        try (FileChannel channel = FileChannel.open(fileOrDirectory, access)) {
             channel.force(true);
         }
     }
