@@ -10,9 +10,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +58,27 @@ class PrepareFaultIT {
         }
     }
 
+    /** Runs the command with the umask of the systemd unit. */
+    private static String prepareAsTheServiceDoes(Path home)
+            throws IOException, InterruptedException {
+        String script =
+                "umask $(sed -n 's/^UMask=//p' conf/nextval.service) && bin/nextval prepare";
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).directory(home.toFile());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).hasLineCount(1);
+        return output;
+    }
+
     @Test
     void writesTheClassesOnceAndAgainAfterAChange() throws IOException, InterruptedException {
         Path home = installed();
-        assertThat(run(home, "prepare")).startsWith("wrote ");
+        assertThat(prepareAsTheServiceDoes(home)).startsWith("wrote ");
         assertThat(only(home, "classes-")).isNotEmptyFile();
+        assertThat(Files.getPosixFilePermissions(only(home, "classes-")))
+                .contains(PosixFilePermission.OTHERS_READ);
         assertThat(run(home, "prepare")).isEmpty();
 
         Path jar = only(home, "nextval-cli-");

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,8 @@ public final class ClassArchive {
                                 + ": "
                                 + Files.readString(output, StandardCharsets.UTF_8).strip());
             }
+            // Root prepares the file under the service's umask, and the service's user reads it.
+            Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("r--r--r--"));
             Files.move(
                     unfinished,
                     file,
