@@ -77,7 +77,7 @@
     <picocli.version>4.7.7</picocli.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <re2j.version>1.8</re2j.version>
-    <scram.version>3.2</scram.version>
+    <scram.version>3.4</scram.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jline.version>3.30.16</jline.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -260,11 +260,12 @@
         <artifactId>calcite-core</artifactId>
         <version>${calcite.version}</version>
       </dependency>
-      <!-- What Calcite's planner loads: the versions that calcite-core asks for. -->
+      <!-- What Calcite's planner loads: the versions that calcite-core asks for, and of Jackson the
+           latest patch release of that version, which has the security fixes. -->
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
-        <version>2.18.6</version>
+        <version>2.18.13</version>
       </dependency>
       <dependency>
         <groupId>com.jayway.jsonpath</groupId>
